@@ -1,6 +1,6 @@
 package io.taffrail.simulation;
 
-import io.taffrail.broker.storage.AbortedTransaction;
+import io.taffrail.broker.storage.segment.AbortedTransaction;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.TransactionMarker;
 import java.nio.ByteBuffer;

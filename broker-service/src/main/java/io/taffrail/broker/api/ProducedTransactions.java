@@ -2,7 +2,7 @@ package io.taffrail.broker.api;
 
 import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.partition.ProducerTransaction;
-import io.taffrail.broker.storage.AppendOrigin;
+import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;

@@ -6,7 +6,7 @@ import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.PeerRecords;
 import io.taffrail.broker.schema.SchemaLog;
 import io.taffrail.broker.storage.DamagedLogException;
-import io.taffrail.broker.storage.ReadResult.LogSlice;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.kernel.disk.AppendFile;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;

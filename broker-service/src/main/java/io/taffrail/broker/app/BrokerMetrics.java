@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.taffrail.broker.BrokerNode;
-import io.taffrail.broker.storage.DiskObserver;
+import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.metrics.Buckets;
 import io.taffrail.metrics.Build;
 import io.taffrail.metrics.RequestMeters;

@@ -4,7 +4,7 @@ import io.taffrail.broker.BrokerNode;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.ReplicaLag;
-import io.taffrail.broker.storage.compact.CompactionStanding;
+import io.taffrail.broker.storage.read.CompactionStanding;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;

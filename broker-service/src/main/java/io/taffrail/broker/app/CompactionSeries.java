@@ -1,8 +1,8 @@
 package io.taffrail.broker.app;
 
 import io.taffrail.broker.app.BrokerReading.Replica;
-import io.taffrail.broker.storage.compact.CompactionStanding;
 import io.taffrail.broker.storage.compact.CompactorActivity;
+import io.taffrail.broker.storage.read.CompactionStanding;
 import io.taffrail.metrics.Exposition;
 import io.taffrail.metrics.Exposition.Gauge;
 import io.taffrail.metrics.PartitionBound;

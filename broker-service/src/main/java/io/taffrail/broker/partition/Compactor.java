@@ -2,9 +2,9 @@ package io.taffrail.broker.partition;
 
 import io.taffrail.broker.partition.PartitionCompaction.Due;
 import io.taffrail.broker.replication.ByteRate;
-import io.taffrail.broker.storage.LogCompaction;
-import io.taffrail.broker.storage.LogCompaction.Next;
 import io.taffrail.broker.storage.compact.CompactorActivity;
+import io.taffrail.broker.storage.compact.LogCompaction;
+import io.taffrail.broker.storage.compact.LogCompaction.Next;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;

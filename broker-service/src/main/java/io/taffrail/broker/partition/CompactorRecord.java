@@ -1,7 +1,7 @@
 package io.taffrail.broker.partition;
 
-import io.taffrail.broker.storage.LogCompaction;
 import io.taffrail.broker.storage.compact.CompactorActivity;
+import io.taffrail.broker.storage.compact.LogCompaction;
 
 /** Adds up what the threads of a {@link Compactor} do. Any thread. */
 final class CompactorRecord {

@@ -1,7 +1,7 @@
 package io.taffrail.broker.partition;
 
 import io.taffrail.broker.replication.LeaderState;
-import io.taffrail.broker.storage.PartitionLog;
+import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.kernel.fault.Rejected;
 
 /** Whether this broker may serve a partition as its leader now. */

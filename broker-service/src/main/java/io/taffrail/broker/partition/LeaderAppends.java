@@ -1,12 +1,12 @@
 package io.taffrail.broker.partition;
 
 import io.taffrail.broker.replication.LeaderState;
-import io.taffrail.broker.storage.AppendRequest;
-import io.taffrail.broker.storage.AppendResult;
-import io.taffrail.broker.storage.AppendResult.Appended;
-import io.taffrail.broker.storage.AppendResult.Refused;
-import io.taffrail.broker.storage.DiskObserver;
-import io.taffrail.broker.storage.PartitionLog;
+import io.taffrail.broker.storage.directory.DiskObserver;
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.broker.storage.validation.AppendRequest;
+import io.taffrail.broker.storage.validation.AppendResult;
+import io.taffrail.broker.storage.validation.AppendResult.Appended;
+import io.taffrail.broker.storage.validation.AppendResult.Refused;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;

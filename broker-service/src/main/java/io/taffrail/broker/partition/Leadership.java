@@ -4,7 +4,7 @@ import io.taffrail.broker.partition.LeaderAccess.Impaired;
 import io.taffrail.broker.partition.Role.Leader;
 import io.taffrail.broker.replication.LeaderState;
 import io.taffrail.broker.replication.LeaderState.FollowerLag;
-import io.taffrail.broker.storage.PartitionLog;
+import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.runtime.Loop;

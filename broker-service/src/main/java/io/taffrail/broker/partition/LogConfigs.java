@@ -1,7 +1,7 @@
 package io.taffrail.broker.partition;
 
+import io.taffrail.broker.storage.CompactionRules;
 import io.taffrail.broker.storage.LogConfig;
-import io.taffrail.broker.storage.compact.CompactionRules;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.protocol.records.Compression;

@@ -1,14 +1,14 @@
 package io.taffrail.broker.partition;
 
-import io.taffrail.broker.storage.BatchValidator;
-import io.taffrail.broker.storage.DiskObserver;
-import io.taffrail.broker.storage.GroupCommit;
-import io.taffrail.broker.storage.JournalReplay;
 import io.taffrail.broker.storage.LogConfig;
-import io.taffrail.broker.storage.LogDirectory;
-import io.taffrail.broker.storage.LogDirs;
-import io.taffrail.broker.storage.PartitionLog;
 import io.taffrail.broker.storage.PartitionName;
+import io.taffrail.broker.storage.directory.DiskObserver;
+import io.taffrail.broker.storage.directory.GroupCommit;
+import io.taffrail.broker.storage.directory.LogDirectory;
+import io.taffrail.broker.storage.directory.LogDirs;
+import io.taffrail.broker.storage.journal.JournalReplay;
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;

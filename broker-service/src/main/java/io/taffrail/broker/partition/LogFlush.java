@@ -1,8 +1,8 @@
 package io.taffrail.broker.partition;
 
 import io.taffrail.broker.storage.LogConfig;
-import io.taffrail.broker.storage.LogView;
-import io.taffrail.broker.storage.PartitionLog;
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.kernel.runtime.Loop;
 import org.jspecify.annotations.Nullable;
 

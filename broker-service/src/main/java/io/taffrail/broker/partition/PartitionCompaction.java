@@ -1,12 +1,12 @@
 package io.taffrail.broker.partition;
 
 import io.taffrail.broker.storage.DamagedLogException;
-import io.taffrail.broker.storage.LogCompaction;
 import io.taffrail.broker.storage.LogConfig;
-import io.taffrail.broker.storage.PartitionLog;
 import io.taffrail.broker.storage.compact.CompactionLimits;
-import io.taffrail.broker.storage.compact.CompactionStanding;
 import io.taffrail.broker.storage.compact.DirtyPart;
+import io.taffrail.broker.storage.compact.LogCompaction;
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.broker.storage.read.CompactionStanding;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;

@@ -1,6 +1,6 @@
 package io.taffrail.broker.partition;
 
-import io.taffrail.broker.storage.DiskObserver;
+import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;

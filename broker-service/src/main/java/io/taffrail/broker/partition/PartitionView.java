@@ -1,7 +1,7 @@
 package io.taffrail.broker.partition;
 
 import io.taffrail.broker.replication.LeaderState;
-import io.taffrail.broker.storage.LogView;
+import io.taffrail.broker.storage.read.LogView;
 
 /**
  * A partition as it was at one moment, for readers on any thread.

@@ -1,9 +1,9 @@
 package io.taffrail.broker.partition;
 
-import io.taffrail.broker.storage.AppendOrigin;
-import io.taffrail.broker.storage.AppendRequest;
-import io.taffrail.broker.storage.AppendResult;
-import io.taffrail.broker.storage.PartitionLog;
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.broker.storage.validation.AppendOrigin;
+import io.taffrail.broker.storage.validation.AppendRequest;
+import io.taffrail.broker.storage.validation.AppendResult;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.taffrail.broker.partition;
 
-import io.taffrail.broker.storage.LogView;
+import io.taffrail.broker.storage.read.LogView;
 import org.jspecify.annotations.Nullable;
 
 /**

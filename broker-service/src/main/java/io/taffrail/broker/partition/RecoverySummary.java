@@ -1,6 +1,6 @@
 package io.taffrail.broker.partition;
 
-import io.taffrail.broker.storage.RecoveryReport;
+import io.taffrail.broker.storage.log.RecoveryReport;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;

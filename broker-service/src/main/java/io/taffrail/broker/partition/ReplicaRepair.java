@@ -1,9 +1,9 @@
 package io.taffrail.broker.partition;
 
-import io.taffrail.broker.storage.Compactions;
 import io.taffrail.broker.storage.DamagedLogException;
-import io.taffrail.broker.storage.Inspection;
-import io.taffrail.broker.storage.PartitionLog;
+import io.taffrail.broker.storage.log.Compactions;
+import io.taffrail.broker.storage.log.Inspection;
+import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.taffrail.broker.partition;
 
-import io.taffrail.broker.storage.Compactions;
-import io.taffrail.broker.storage.Inspection;
-import io.taffrail.broker.storage.SegmentRewrite;
+import io.taffrail.broker.storage.log.Compactions;
+import io.taffrail.broker.storage.log.Inspection;
+import io.taffrail.broker.storage.log.SegmentRewrite;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -14,13 +14,13 @@ import java.util.List;
  * and the directory is synced; at any moment one of the two is there entire. A count that does not
  * match the lines means that something else wrote the file.
  */
-final class Checkpoint {
+public final class Checkpoint {
 
     private static final String VERSION = "0";
 
     private Checkpoint() {}
 
-    static void write(Disk disk, Path path, List<String> lines) throws IOException {
+    public static void write(Disk disk, Path path, List<String> lines) throws IOException {
         var text = new StringBuilder(VERSION).append('\n').append(lines.size()).append('\n');
         for (String line : lines) {
             text.append(line).append('\n');
@@ -29,7 +29,7 @@ final class Checkpoint {
     }
 
     /** Replaces a file in one step that survives a power loss. */
-    static void replace(Disk disk, Path path, byte[] bytes) throws IOException {
+    public static void replace(Disk disk, Path path, byte[] bytes) throws IOException {
         Path temporary = path.resolveSibling(path.getFileName() + LogFiles.TEMPORARY);
         disk.delete(temporary);
         try (var file = disk.open(temporary)) {
@@ -41,7 +41,7 @@ final class Checkpoint {
     }
 
     /** The lines, or none when there is no such file. */
-    static List<String> read(Disk disk, Path path) throws IOException {
+    public static List<String> read(Disk disk, Path path) throws IOException {
         if (!disk.exists(path)) {
             return List.of();
         }
@@ -57,7 +57,7 @@ final class Checkpoint {
         return lines;
     }
 
-    static byte[] readAll(Disk disk, Path path) throws IOException {
+    public static byte[] readAll(Disk disk, Path path) throws IOException {
         try (var file = disk.open(path)) {
             var bytes = ByteBuffer.allocate(Math.toIntExact(file.size()));
             file.read(bytes, 0);

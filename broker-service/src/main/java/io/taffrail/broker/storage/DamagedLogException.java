@@ -5,18 +5,18 @@ import java.nio.file.Path;
 
 /**
  * Bytes that were once synced do not read as they were written. They are never served; where
- * another replica has them, they are written again ({@link SegmentRepair}).
+ * another replica has them, they are written again ({@code SegmentRepair}).
  */
 public final class DamagedLogException extends IOException {
     private static final long serialVersionUID = 1L;
 
     private final long segmentBaseOffset;
 
-    DamagedLogException(Path file, long position, long offset, String what) {
+    public DamagedLogException(Path file, long position, long offset, String what) {
         this(file, "at byte " + position + ", where offset " + offset + " is expected: " + what);
     }
 
-    DamagedLogException(Path file, long position, String what) {
+    public DamagedLogException(Path file, long position, String what) {
         this(file, "at byte " + position + ": " + what);
     }
 

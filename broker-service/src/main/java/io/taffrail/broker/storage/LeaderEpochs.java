@@ -16,7 +16,7 @@ import java.util.List;
  */
 public final class LeaderEpochs {
 
-    static final LeaderEpochs EMPTY = new LeaderEpochs(new int[0], new long[0]);
+    public static final LeaderEpochs EMPTY = new LeaderEpochs(new int[0], new long[0]);
 
     private final int[] epochs;
     private final long[] startOffsets;
@@ -35,12 +35,12 @@ public final class LeaderEpochs {
     }
 
     /** Where the oldest known epoch starts, or 0 when none is known. */
-    long startOffset() {
+    public long startOffset() {
         return startOffsets.length == 0 ? 0 : startOffsets[0];
     }
 
     /** Whether the epoch of every record between the offsets is known. */
-    boolean covers(long fromOffset, long endOffset) {
+    public boolean covers(long fromOffset, long endOffset) {
         return fromOffset >= endOffset || epochs.length > 0 && startOffsets[0] <= fromOffset;
     }
 
@@ -84,7 +84,7 @@ public final class LeaderEpochs {
     }
 
     /** With this epoch writing from this offset on. Entries that it contradicts are dropped. */
-    LeaderEpochs with(int epoch, long startOffset) {
+    public LeaderEpochs with(int epoch, long startOffset) {
         if (epoch < 0 || epoch == latest()) {
             return this;
         }
@@ -100,7 +100,7 @@ public final class LeaderEpochs {
     }
 
     /** Without the epochs that start at or after the offset. */
-    LeaderEpochs truncatedTo(long endOffset) {
+    public LeaderEpochs truncatedTo(long endOffset) {
         int kept = epochs.length;
         while (kept > 0 && startOffsets[kept - 1] >= endOffset) {
             kept--;
@@ -110,13 +110,13 @@ public final class LeaderEpochs {
                 : new LeaderEpochs(Arrays.copyOf(epochs, kept), Arrays.copyOf(startOffsets, kept));
     }
 
-    boolean isSameAs(LeaderEpochs other) {
+    public boolean isSameAs(LeaderEpochs other) {
         return Arrays.equals(epochs, other.epochs)
                 && Arrays.equals(startOffsets, other.startOffsets);
     }
 
     /** Without the epochs that end at or before the offset; the one that holds it starts there. */
-    LeaderEpochs startingAt(long startOffset) {
+    public LeaderEpochs startingAt(long startOffset) {
         int first = 0;
         while (first + 1 < epochs.length && startOffsets[first + 1] <= startOffset) {
             first++;
@@ -130,7 +130,7 @@ public final class LeaderEpochs {
         return new LeaderEpochs(newEpochs, newOffsets);
     }
 
-    List<String> toLines() {
+    public List<String> toLines() {
         var lines = new ArrayList<String>(epochs.length);
         for (int i = 0; i < epochs.length; i++) {
             lines.add(epochs[i] + " " + startOffsets[i]);
@@ -138,7 +138,7 @@ public final class LeaderEpochs {
         return lines;
     }
 
-    static LeaderEpochs fromLines(List<String> lines) throws IOException {
+    public static LeaderEpochs fromLines(List<String> lines) throws IOException {
         LeaderEpochs read = EMPTY;
         for (String line : lines) {
             String[] fields = line.split(" ", -1);

@@ -1,6 +1,5 @@
 package io.taffrail.broker.storage;
 
-import io.taffrail.broker.storage.compact.CompactionRules;
 import io.taffrail.protocol.records.StoredCompression;
 import org.jspecify.annotations.Nullable;
 

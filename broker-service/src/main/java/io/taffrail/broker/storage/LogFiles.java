@@ -4,29 +4,30 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The names of a partition directory's files: an offset in 20 digits, and what it is. */
-final class LogFiles {
+public final class LogFiles {
 
-    static final String LOG = ".log";
-    static final String OFFSET_INDEX = ".index";
-    static final String TIME_INDEX = ".timeindex";
-    static final String ABORTED_INDEX = ".txnindex";
-    static final String SNAPSHOT = ".snapshot";
-    static final String DELETED = ".deleted";
-    static final String TEMPORARY = ".tmp";
-    static final String LEADER_EPOCHS = "leader-epoch-checkpoint";
-    static final String PARTITION_METADATA = "partition.metadata";
+    public static final String LOG = ".log";
+    public static final String OFFSET_INDEX = ".index";
+    public static final String TIME_INDEX = ".timeindex";
+    public static final String ABORTED_INDEX = ".txnindex";
+    public static final String SNAPSHOT = ".snapshot";
+    public static final String DELETED = ".deleted";
+    public static final String TEMPORARY = ".tmp";
+    public static final String LEADER_EPOCHS = "leader-epoch-checkpoint";
+    public static final String PARTITION_METADATA = "partition.metadata";
 
     /** What one segment is made of. */
-    static final List<String> OF_SEGMENT = List.of(LOG, OFFSET_INDEX, TIME_INDEX, ABORTED_INDEX);
+    public static final List<String> OF_SEGMENT =
+            List.of(LOG, OFFSET_INDEX, TIME_INDEX, ABORTED_INDEX);
 
     /** A log file that takes the place of all segments in a range of offsets. */
-    static final String COVERING = ".compacted";
+    public static final String COVERING = ".compacted";
 
     private static final int DIGITS = 20;
 
     private LogFiles() {}
 
-    static Path path(Path directory, long offset, String suffix) {
+    public static Path path(Path directory, long offset, String suffix) {
         return directory.resolve(digits(offset) + suffix);
     }
 
@@ -36,20 +37,20 @@ final class LogFiles {
     }
 
     /** The name of a log file that covers the offsets from one up to another, which is excluded. */
-    static String covering(long fromOffset, long toOffset) {
+    public static String covering(long fromOffset, long toOffset) {
         return digits(fromOffset) + "-" + digits(toOffset) + COVERING;
     }
 
-    static long coveredFrom(String covering) {
+    public static long coveredFrom(String covering) {
         return Long.parseLong(covering, 0, DIGITS, 10);
     }
 
-    static long coveredTo(String covering) {
+    public static long coveredTo(String covering) {
         return Long.parseLong(covering, DIGITS + 1, 2 * DIGITS + 1, 10);
     }
 
     /** The offset in a name of that kind, or -1 when the name is something else. */
-    static long offsetOf(String name, String suffix) {
+    public static long offsetOf(String name, String suffix) {
         if (name.length() != DIGITS + suffix.length() || !name.endsWith(suffix)) {
             return -1;
         }

@@ -1,9 +1,7 @@
 /**
- * The log engine: partition logs in segments on disk, their indexes, epochs and producer states,
- * how they are synced, recovered and trimmed. A {@link io.taffrail.broker.storage.PartitionLog}
- * belongs to one loop and takes no lock; any thread reads through its {@link
- * io.taffrail.broker.storage.LogView}. Files are touched through {@code kernel.disk} only, records
- * are bytes; no Kafka, Netty or Spring class is known here.
+ * The storage engine. This package has what all its parts share: the configuration of a log, file
+ * names, checkpoint files and leader epochs. Files are accessed only through {@code kernel.disk},
+ * and records are bytes: no Kafka, Netty or Spring class is known here or in a sub-package.
  */
 @NullMarked
 package io.taffrail.broker.storage;

@@ -3,8 +3,8 @@ package io.taffrail.broker.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.broker.partition.LoneBroker;
-import io.taffrail.broker.storage.compact.CompactionStanding;
 import io.taffrail.broker.storage.compact.CompactorActivity;
+import io.taffrail.broker.storage.read.CompactionStanding;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCompaction.Log;
 import io.taffrail.protocol.wire.BrokerCompactionRequest;

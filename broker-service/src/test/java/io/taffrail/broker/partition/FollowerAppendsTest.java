@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.broker.replication.Divergence.EpochEnd;
 import io.taffrail.broker.replication.ReplicaPosition;
-import io.taffrail.broker.storage.PartitionLog;
+import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;

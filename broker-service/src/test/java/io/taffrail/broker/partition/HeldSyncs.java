@@ -1,7 +1,7 @@
 package io.taffrail.broker.partition;
 
-import io.taffrail.broker.storage.PartitionLog;
-import io.taffrail.broker.storage.SyncTask;
+import io.taffrail.broker.storage.journal.SyncTask;
+import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

@@ -2,9 +2,9 @@ package io.taffrail.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.broker.storage.AppendOrigin;
-import io.taffrail.broker.storage.AppendRequest;
 import io.taffrail.broker.storage.LogConfig;
+import io.taffrail.broker.storage.validation.AppendOrigin;
+import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.kernel.metadata.PartitionImage;
 import java.io.IOException;
 import java.nio.file.Path;

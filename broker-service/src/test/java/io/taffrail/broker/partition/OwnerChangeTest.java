@@ -2,13 +2,13 @@ package io.taffrail.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.broker.storage.AppendOrigin;
-import io.taffrail.broker.storage.AppendRequest;
-import io.taffrail.broker.storage.AppendResult;
-import io.taffrail.broker.storage.AppendResult.Appended;
-import io.taffrail.broker.storage.AppendResult.Refused;
 import io.taffrail.broker.storage.LogConfig;
-import io.taffrail.broker.storage.ReadResult.LogSlice;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
+import io.taffrail.broker.storage.validation.AppendOrigin;
+import io.taffrail.broker.storage.validation.AppendRequest;
+import io.taffrail.broker.storage.validation.AppendResult;
+import io.taffrail.broker.storage.validation.AppendResult.Appended;
+import io.taffrail.broker.storage.validation.AppendResult.Refused;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.records.BatchHeader;

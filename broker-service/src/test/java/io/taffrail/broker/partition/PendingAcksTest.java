@@ -2,11 +2,11 @@ package io.taffrail.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.broker.storage.AppendOrigin;
-import io.taffrail.broker.storage.AppendRequest;
-import io.taffrail.broker.storage.AppendResult;
-import io.taffrail.broker.storage.AppendResult.Appended;
-import io.taffrail.broker.storage.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendOrigin;
+import io.taffrail.broker.storage.validation.AppendRequest;
+import io.taffrail.broker.storage.validation.AppendResult;
+import io.taffrail.broker.storage.validation.AppendResult.Appended;
+import io.taffrail.broker.storage.validation.AppendResult.Refused;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import java.nio.ByteBuffer;

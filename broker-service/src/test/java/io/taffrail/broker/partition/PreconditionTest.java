@@ -3,10 +3,10 @@ package io.taffrail.broker.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.broker.partition.PendingAppend.Precondition;
-import io.taffrail.broker.storage.AppendOrigin;
-import io.taffrail.broker.storage.AppendRequest;
-import io.taffrail.broker.storage.AppendResult.Appended;
 import io.taffrail.broker.storage.LogConfig;
+import io.taffrail.broker.storage.validation.AppendOrigin;
+import io.taffrail.broker.storage.validation.AppendRequest;
+import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.kernel.metadata.PartitionImage;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The machine's own disk, with an account of the handles that are open and of what was changed; it
  * can be full.
  */
-final class WatchedDisk implements Disk {
+public final class WatchedDisk implements Disk {
 
     private final Disk disk = Disk.real();
     private final List<WatchedFile> open = new ArrayList<>();
@@ -24,25 +24,25 @@ final class WatchedDisk implements Disk {
     private boolean isFull;
 
     /** The names of the files that have a handle open, sorted; a name twice has two. */
-    List<String> openFiles() {
+    public List<String> openFiles() {
         return open.stream().map(file -> nameOf(file.path())).sorted().toList();
     }
 
     /** What was written, synced, created, renamed or removed since {@link #forgetChanges}. */
-    List<String> changes() {
+    public List<String> changes() {
         return changes;
     }
 
-    void forgetChanges() {
+    public void forgetChanges() {
         changes.clear();
     }
 
     /** From now on nothing can be appended to a file. */
-    void fillUp() {
+    public void fillUp() {
         isFull = true;
     }
 
-    void makeRoom() {
+    public void makeRoom() {
         isFull = false;
     }
 

@@ -4,7 +4,7 @@ import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.storage.DamagedLogException;
-import io.taffrail.broker.storage.LogView;
+import io.taffrail.broker.storage.read.LogView;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

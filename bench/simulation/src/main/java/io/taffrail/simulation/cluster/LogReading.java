@@ -1,8 +1,8 @@
 package io.taffrail.simulation.cluster;
 
 import io.taffrail.broker.storage.DamagedLogException;
-import io.taffrail.broker.storage.LogView;
-import io.taffrail.broker.storage.ReadResult.LogSlice;
+import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;

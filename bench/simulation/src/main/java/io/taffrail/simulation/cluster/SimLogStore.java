@@ -2,13 +2,13 @@ package io.taffrail.simulation.cluster;
 
 import io.taffrail.broker.partition.LogStore;
 import io.taffrail.broker.partition.PartitionId;
-import io.taffrail.broker.storage.BatchValidator;
-import io.taffrail.broker.storage.Journal;
 import io.taffrail.broker.storage.LogConfig;
-import io.taffrail.broker.storage.LogDirectory;
-import io.taffrail.broker.storage.PartitionLog;
 import io.taffrail.broker.storage.PartitionName;
-import io.taffrail.broker.storage.SyncTask;
+import io.taffrail.broker.storage.directory.LogDirectory;
+import io.taffrail.broker.storage.journal.Journal;
+import io.taffrail.broker.storage.journal.SyncTask;
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.partition.PeerRecords;
-import io.taffrail.broker.storage.ReadResult.LogSlice;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;

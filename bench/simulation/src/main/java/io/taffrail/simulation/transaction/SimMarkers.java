@@ -1,6 +1,6 @@
 package io.taffrail.simulation.transaction;
 
-import io.taffrail.broker.storage.AppendOrigin;
+import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.EndTransaction;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;

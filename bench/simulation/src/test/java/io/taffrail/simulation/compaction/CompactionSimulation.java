@@ -2,18 +2,18 @@ package io.taffrail.simulation.compaction;
 
 import static io.taffrail.simulation.compaction.Rows.require;
 
-import io.taffrail.broker.storage.BatchValidator;
-import io.taffrail.broker.storage.Journal;
-import io.taffrail.broker.storage.LogCompaction;
+import io.taffrail.broker.storage.CompactionRules;
 import io.taffrail.broker.storage.LogConfig;
-import io.taffrail.broker.storage.LogDirectory;
-import io.taffrail.broker.storage.LogView;
-import io.taffrail.broker.storage.PartitionLog;
 import io.taffrail.broker.storage.PartitionName;
-import io.taffrail.broker.storage.SyncTask;
 import io.taffrail.broker.storage.compact.CompactionLimits;
-import io.taffrail.broker.storage.compact.CompactionRules;
 import io.taffrail.broker.storage.compact.DirtyPart;
+import io.taffrail.broker.storage.compact.LogCompaction;
+import io.taffrail.broker.storage.directory.LogDirectory;
+import io.taffrail.broker.storage.journal.Journal;
+import io.taffrail.broker.storage.journal.SyncTask;
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.simulation.compaction.TransactionModel.Standing;
 import io.taffrail.simulation.disk.MortalDisk;
 import java.io.IOException;

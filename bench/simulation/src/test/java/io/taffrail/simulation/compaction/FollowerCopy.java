@@ -2,12 +2,12 @@ package io.taffrail.simulation.compaction;
 
 import static io.taffrail.simulation.compaction.Rows.require;
 
-import io.taffrail.broker.storage.AppendResult.Refused;
-import io.taffrail.broker.storage.BatchValidator;
 import io.taffrail.broker.storage.LogConfig;
-import io.taffrail.broker.storage.LogDirectory;
-import io.taffrail.broker.storage.PartitionLog;
 import io.taffrail.broker.storage.PartitionName;
+import io.taffrail.broker.storage.directory.LogDirectory;
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.simulation.disk.SimDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,10 +2,10 @@ package io.taffrail.simulation.compaction;
 
 import static io.taffrail.simulation.compaction.Rows.require;
 
-import io.taffrail.broker.storage.AppendOrigin;
-import io.taffrail.broker.storage.AppendRequest;
-import io.taffrail.broker.storage.AppendResult.Appended;
-import io.taffrail.broker.storage.PartitionLog;
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.broker.storage.validation.AppendOrigin;
+import io.taffrail.broker.storage.validation.AppendRequest;
+import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.records.RecordHeader;

@@ -1,8 +1,8 @@
 package io.taffrail.simulation.compaction;
 
-import io.taffrail.broker.storage.LogView;
-import io.taffrail.broker.storage.ReadResult;
-import io.taffrail.broker.storage.ReadResult.LogSlice;
+import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.storage.read.ReadResult;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;

@@ -2,7 +2,7 @@ package io.taffrail.simulation.compaction;
 
 import static io.taffrail.simulation.compaction.Rows.require;
 
-import io.taffrail.broker.storage.compact.CompactionRules;
+import io.taffrail.broker.storage.CompactionRules;
 import io.taffrail.simulation.compaction.TransactionModel.Standing;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,9 +2,9 @@ package io.taffrail.simulation.storage;
 
 import static io.taffrail.simulation.storage.Violation.require;
 
-import io.taffrail.broker.storage.LogView;
-import io.taffrail.broker.storage.ReadResult.LogSlice;
-import io.taffrail.broker.storage.ReadResult.OutOfRange;
+import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
+import io.taffrail.broker.storage.read.ReadResult.OutOfRange;
 import io.taffrail.protocol.records.BatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,8 +2,8 @@ package io.taffrail.simulation.storage;
 
 import static io.taffrail.simulation.storage.Violation.require;
 
-import io.taffrail.broker.storage.LogView;
-import io.taffrail.broker.storage.ReadResult.LogSlice;
+import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.simulation.AbortedFilter;
 import java.io.IOException;

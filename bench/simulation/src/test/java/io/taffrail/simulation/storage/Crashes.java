@@ -2,7 +2,7 @@ package io.taffrail.simulation.storage;
 
 import static io.taffrail.simulation.storage.Violation.require;
 
-import io.taffrail.broker.storage.ReadResult.LogSlice;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

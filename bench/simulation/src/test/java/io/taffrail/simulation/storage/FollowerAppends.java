@@ -2,8 +2,8 @@ package io.taffrail.simulation.storage;
 
 import static io.taffrail.simulation.storage.Violation.require;
 
-import io.taffrail.broker.storage.AppendResult;
-import io.taffrail.broker.storage.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.AppendResult;
+import io.taffrail.broker.storage.validation.AppendResult.Refused;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.BatchHeader;
 import java.nio.ByteBuffer;

@@ -2,15 +2,15 @@ package io.taffrail.simulation.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.broker.storage.AppendOrigin;
-import io.taffrail.broker.storage.AppendRequest;
-import io.taffrail.broker.storage.BatchValidator;
-import io.taffrail.broker.storage.Journal;
 import io.taffrail.broker.storage.LogConfig;
-import io.taffrail.broker.storage.LogDirectory;
-import io.taffrail.broker.storage.PartitionLog;
 import io.taffrail.broker.storage.PartitionName;
-import io.taffrail.broker.storage.SyncTask;
+import io.taffrail.broker.storage.directory.LogDirectory;
+import io.taffrail.broker.storage.journal.Journal;
+import io.taffrail.broker.storage.journal.SyncTask;
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.broker.storage.validation.AppendOrigin;
+import io.taffrail.broker.storage.validation.AppendRequest;
+import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.simulation.disk.BusyDisk;

@@ -17,7 +17,7 @@ final class Mutant {
     private final Constructor<?> disk;
 
     /**
-     * @param className of the engine, without its package
+     * @param className of the engine, with its sub-package
      * @param methodName the method that does nothing: it returns, or gives null or 0
      */
     Mutant(String className, String methodName) throws ReflectiveOperationException {

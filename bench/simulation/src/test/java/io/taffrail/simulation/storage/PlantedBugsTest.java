@@ -11,25 +11,25 @@ class PlantedBugsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "an acknowledgement does not wait for the disk, SyncTask, run",
-        "the sequence check is skipped, ProducerCheck, check",
-        "recovery skips the checksums, LogRecovery, findFault",
-        "recovery takes indexes for whole, LogRecovery, rebuildMissingIndexes",
-        "a write that did not fit is left there, Segment, undoWrite",
-        "a cut does not lower the recovery point, DirectoryCheckpoints, beforeCut",
-        "snapshots of a log that was cut survive, LogState, deleteSnapshotsOutside",
-        "a follower does not check what it is sent, Appender, judgeReplicated",
-        "deleted records come back, DirectoryCheckpoints, note",
-        "producers are not found again, ProducerRecovery, replay",
-        "an index keeps entries of a log that was cut, IndexFile, truncateTo",
-        "the epochs of recovered records are forgotten, LogRecovery, rebuildEpochs",
-        "holes between segments are kept, LogRecovery, deleteAfter",
-        "the journal is not written, JournalRegion, write",
-        "what the journal has is not put back, JournalReplay, restore",
-        "the journal remembers a log that was cut, Journal, forget",
-        "recovered bytes are not made durable, LogRecovery, makeDurable",
-        "what was aborted is forgotten in a crash, ProducerRecovery, add",
-        "what was aborted in a log that was cut stays so, AbortedIndex, truncateTo",
+        "an acknowledgement does not wait for the disk, journal.SyncTask, run",
+        "the sequence check is skipped, log.ProducerCheck, check",
+        "recovery skips the checksums, log.LogRecovery, findFault",
+        "recovery takes indexes for whole, log.LogRecovery, rebuildMissingIndexes",
+        "a write that did not fit is left there, segment.Segment, undoWrite",
+        "a cut does not lower the recovery point, directory.DirectoryCheckpoints, beforeCut",
+        "snapshots of a log that was cut survive, log.LogState, deleteSnapshotsOutside",
+        "a follower does not check what it is sent, log.Appender, judgeReplicated",
+        "deleted records come back, directory.DirectoryCheckpoints, note",
+        "producers are not found again, log.ProducerRecovery, replay",
+        "an index keeps entries of a log that was cut, segment.IndexFile, truncateTo",
+        "the epochs of recovered records are forgotten, log.LogRecovery, rebuildEpochs",
+        "holes between segments are kept, log.LogRecovery, deleteAfter",
+        "the journal is not written, journal.JournalRegion, write",
+        "what the journal has is not put back, journal.JournalReplay, restore",
+        "the journal remembers a log that was cut, journal.Journal, forget",
+        "recovered bytes are not made durable, log.LogRecovery, makeDurable",
+        "what was aborted is forgotten in a crash, log.ProducerRecovery, add",
+        "what was aborted in a log that was cut stays so, segment.AbortedIndex, truncateTo",
     })
     void isFound(String what, String className, String methodName) throws Exception {
         new Mutant(className, methodName).hunt().mustFind(what, SEEDS);
@@ -38,8 +38,8 @@ class PlantedBugsTest {
     @ParameterizedTest(name = "{0}")
     @Tag("swarm")
     @CsvSource({
-        "a sync that runs while its log is cut goes into the journal, SyncTask, dropTail",
-        "the journal begins again with segments unsynced, Segment, settle",
+        "a sync that runs while its log is cut goes into the journal, journal.SyncTask, dropTail",
+        "the journal begins again with segments unsynced, segment.Segment, settle",
     })
     void isFoundBySome(String what, String className, String methodName) throws Exception {
         new Mutant(className, methodName).hunt().mustFind(what, 5_000);

@@ -1,12 +1,12 @@
 package io.taffrail.simulation.storage;
 
-import io.taffrail.broker.storage.BatchValidator;
-import io.taffrail.broker.storage.Journal;
 import io.taffrail.broker.storage.LogConfig;
-import io.taffrail.broker.storage.LogDirectory;
-import io.taffrail.broker.storage.LogView;
-import io.taffrail.broker.storage.PartitionLog;
 import io.taffrail.broker.storage.PartitionName;
+import io.taffrail.broker.storage.directory.LogDirectory;
+import io.taffrail.broker.storage.journal.Journal;
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.simulation.disk.SimDisk;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.taffrail.simulation.storage;
 
 import static io.taffrail.simulation.storage.Violation.require;
 
-import io.taffrail.broker.storage.Journal;
-import io.taffrail.broker.storage.SyncTask;
+import io.taffrail.broker.storage.journal.Journal;
+import io.taffrail.broker.storage.journal.SyncTask;
 import io.taffrail.kernel.disk.DiskFullException;
 import java.io.IOException;
 import java.util.List;

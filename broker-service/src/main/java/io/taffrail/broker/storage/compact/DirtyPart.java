@@ -1,5 +1,6 @@
 package io.taffrail.broker.storage.compact;
 
+import io.taffrail.broker.storage.CompactionRules;
 import java.util.List;
 
 /**

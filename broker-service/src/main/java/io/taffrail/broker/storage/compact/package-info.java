@@ -1,6 +1,6 @@
 /**
- * Compaction keeps the last record of each key: what is dirty, what stays, and the batches as they
- * are written anew. Nothing here knows a log; each compaction belongs to the thread that runs it.
+ * Compaction keeps the last record of each key: what is dirty, what stays, and the segments that
+ * replace the old ones. Each compaction belongs to the thread that runs it.
  */
 @NullMarked
 package io.taffrail.broker.storage.compact;

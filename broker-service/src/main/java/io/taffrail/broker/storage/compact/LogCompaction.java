@@ -1,0 +1,342 @@
+package io.taffrail.broker.storage.compact;
+
+import io.taffrail.broker.storage.BeforeCut;
+import io.taffrail.broker.storage.LogConfig;
+import io.taffrail.broker.storage.compact.KeptRecords.Tombstones;
+import io.taffrail.broker.storage.compact.SegmentGroups.Group;
+import io.taffrail.broker.storage.read.AbortedBatches;
+import io.taffrail.broker.storage.segment.Segment;
+import io.taffrail.broker.storage.segment.SegmentBatches;
+import io.taffrail.kernel.disk.Disk;
+import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.BatchReader;
+import io.taffrail.protocol.records.CorruptBatchException;
+import io.taffrail.protocol.records.KeyHash;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One compaction of one log, beside the appends to it. It reads the keys of the dirty part, writes
+ * the segments up to the end of that part anew, a group at a time, and has {@code Compactions} put
+ * each in its place. Segments that others read, cut or delete meanwhile stay as they are: what was
+ * made from them is then thrown away.
+ *
+ * <p>It goes in small steps, so that its caller can hold it back, and a simulation can do anything
+ * else in between. One thread at a time.
+ */
+public final class LogCompaction implements AutoCloseable {
+
+    /** What is to be done next. */
+    public enum Next {
+        /** Another {@link #step}. */
+        STEP,
+        /** {@code Compactions.replace}, on the log's loop, and then another step. */
+        REPLACE,
+        /** {@code Compactions.end}, on the log's loop. */
+        END
+    }
+
+    /**
+     * What was decided on the log's loop.
+     *
+     * @param segments all that are closed and durable, up to the end of the dirty part
+     * @param closed the same, as far as the rules care
+     * @param aborted tells which batches go, whatever keys they have
+     * @param lastOffsets where the last batch of each producer ends, as far as that is remembered;
+     *     the batches of the dirty part tell the rest
+     * @param cuts how often the log had been cut
+     */
+    public record Plan(
+            Disk disk,
+            Path directory,
+            BeforeCut journal,
+            List<Segment> segments,
+            List<ClosedSegment> closed,
+            AbortedBatches aborted,
+            DirtyPart dirty,
+            Map<Long, Long> lastOffsets,
+            Tombstones tombstones,
+            LogConfig config,
+            int cuts) {}
+
+    /** Segments that are to go, and what takes their place. */
+    public record Ready(List<Segment> old, long endOffset, NewSegment with) {}
+
+    private static final int RECORD_BYTES_MAX = 64 << 20;
+    private static final long DECOMPRESSED_BYTES_MAX = 256L << 20;
+
+    /** How many offsets the indexes of one segment can tell apart. */
+    private static final long OFFSETS_MAX = Integer.MAX_VALUE - 1_000_000L;
+
+    private final Plan plan;
+    private final int stepBytes;
+    private final ByteBuffer readBuffer;
+    private final ByteBuffer writeBuffer;
+    private final KeyOffsets keys;
+    private final BatchReader reader = new BatchReader(RECORD_BYTES_MAX, DECOMPRESSED_BYTES_MAX);
+
+    // Reading keys.
+    private int slot;
+    private @Nullable SegmentBatches batches;
+    private long cleanOffset;
+
+    // Writing.
+    private @Nullable KeptRecords kept;
+    private List<Group> groups = List.of();
+    private int groupIndex;
+    private @Nullable NewSegment target;
+    private @Nullable Ready ready;
+    private boolean isJournalForgotten;
+
+    private long bytesRead;
+    private long bytesWritten;
+    private long savedBytes;
+
+    public LogCompaction(Plan plan, CompactionLimits limits) {
+        this.plan = plan;
+        this.stepBytes = Math.max(limits.ioBytes(), 4096);
+        this.readBuffer = ByteBuffer.allocate(stepBytes);
+        this.writeBuffer = ByteBuffer.allocate(stepBytes);
+        DirtyPart dirty = plan.dirty();
+        this.keys =
+                new KeyOffsets(
+                        limits.keyBytes(), dirty.toOffset() - dirty.fromOffset(), limits.fillMax());
+        this.cleanOffset = dirty.fromOffset();
+        while (plan.closed().get(slot).endOffset() <= dirty.fromOffset()) {
+            slot++;
+        }
+    }
+
+    /**
+     * Goes on for about as many bytes as the compaction may read at once.
+     *
+     * @throws DamagedLogException when a batch is not as it was written
+     * @throws IOException when the compaction cannot go on; it is to be closed then
+     */
+    public Next step() throws IOException {
+        try {
+            return kept == null ? readKeys() : write(kept);
+        } catch (CorruptBatchException e) {
+            throw new IOException(
+                    "%s has a batch that does not unpack: %s"
+                            .formatted(plan.directory(), e.getMessage()),
+                    e);
+        }
+    }
+
+    private Next readKeys() throws IOException, CorruptBatchException {
+        long until = bytesRead + stepBytes;
+        while (bytesRead < until) {
+            SegmentBatches from = batches;
+            if (from == null) {
+                if (slot == plan.segments().size()) {
+                    beginToWrite();
+                    return Next.STEP;
+                }
+                from = new SegmentBatches(plan.segments().get(slot), cleanOffset, readBuffer);
+                batches = from;
+            }
+            if (!from.next()) {
+                batches = null;
+                slot++;
+            } else if (from.header().nextOffset() > cleanOffset) {
+                bytesRead += from.header().sizeInBytes();
+                if (!noteKeys(from)) {
+                    beginToWrite();
+                    return Next.STEP;
+                }
+                cleanOffset = from.header().nextOffset();
+            }
+        }
+        return Next.STEP;
+    }
+
+    /** False when there are more keys than the memory takes. */
+    private boolean noteKeys(SegmentBatches from) throws IOException, CorruptBatchException {
+        BatchHeader header = from.header();
+        if (header.isControl()) {
+            return true;
+        }
+        plan.lastOffsets()
+                .computeIfPresent(
+                        header.producerId(), (_, last) -> Math.max(last, header.lastOffset()));
+        if (header.recordCount() == 0 || plan.aborted().contain(header)) {
+            return true;
+        }
+        reader.open(from.buffer(), from.position());
+        while (reader.next()) {
+            if (reader.hasKey() && !keys.put(KeyHash.of(reader), reader.offset())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void beginToWrite() throws IOException {
+        if (cleanOffset == plan.dirty().fromOffset()) {
+            throw new IOException(
+                    "a batch of %s has more than the %d keys that there is memory for: raise log.cleaner.dedupe.buffer.size"
+                            .formatted(plan.directory(), keys.keysMax()));
+        }
+        batches = null;
+        int count = 0;
+        while (count < plan.closed().size()
+                && plan.closed().get(count).baseOffset() < cleanOffset) {
+            count++;
+        }
+        groups =
+                SegmentGroups.of(
+                        plan.closed().subList(0, count), plan.config().segmentBytes(), OFFSETS_MAX);
+        kept =
+                new KeptRecords(
+                        keys, cleanOffset, plan.lastOffsets(), plan.tombstones(), this::give);
+    }
+
+    private void give(ByteBuffer batch) throws IOException {
+        NewSegment to = target;
+        if (to == null) {
+            throw new IllegalStateException("a batch has no segment to go to");
+        }
+        to.add(batch);
+        bytesWritten += batch.remaining();
+    }
+
+    private Next write(KeptRecords to) throws IOException, CorruptBatchException {
+        ready = null;
+        if (groupIndex == groups.size()) {
+            return Next.END;
+        }
+        Group group = groups.get(groupIndex);
+        if (target == null) {
+            slot = group.from();
+            target =
+                    new NewSegment(
+                            plan.disk(),
+                            plan.directory(),
+                            plan.closed().get(slot).baseOffset(),
+                            plan.config().indexIntervalBytes(),
+                            writeBuffer);
+        }
+        long until = bytesRead + stepBytes;
+        while (bytesRead < until) {
+            SegmentBatches from = batches;
+            if (from == null) {
+                if (slot == group.to()) {
+                    return endGroup(group, to);
+                }
+                Segment segment = plan.segments().get(slot);
+                from = new SegmentBatches(segment, segment.baseOffset(), readBuffer);
+                batches = from;
+            }
+            if (from.next()) {
+                bytesRead += from.header().sizeInBytes();
+                to.take(from.buffer(), from.position(), plan.aborted().contain(from.header()));
+            } else {
+                batches = null;
+                slot++;
+            }
+        }
+        return Next.STEP;
+    }
+
+    private Next endGroup(Group group, KeptRecords from) throws IOException {
+        from.endSegment();
+        NewSegment written = target;
+        target = null;
+        groupIndex++;
+        if (written == null) {
+            throw new IllegalStateException("a group of segments ends that was not begun");
+        }
+        boolean isOfUse = from.takeChanged() || group.size() > 1;
+        if (!isOfUse) {
+            written.drop();
+            return Next.STEP;
+        }
+        // Dropped with the rest when the disk refuses the last bytes.
+        target = written;
+        written.finish();
+        target = null;
+        ready =
+                new Ready(
+                        plan.segments().subList(group.from(), group.to()),
+                        plan.closed().get(group.to() - 1).endOffset(),
+                        written);
+        if (!isJournalForgotten) {
+            // It may still hold the end of a segment that goes, and would put it into the new one.
+            plan.journal().forgetLog();
+            isJournalForgotten = true;
+        }
+        return Next.REPLACE;
+    }
+
+    public @Nullable Ready ready() {
+        return ready;
+    }
+
+    public void saved(long bytes) {
+        ready = null;
+        savedBytes += bytes;
+    }
+
+    public long savedBytes() {
+        return savedBytes;
+    }
+
+    public int cuts() {
+        return plan.cuts();
+    }
+
+    /** Everything before it has been through the compaction when that ends. */
+    public long cleanOffset() {
+        return cleanOffset;
+    }
+
+    /** What it has read and written so far. */
+    public long bytesMoved() {
+        return bytesRead + bytesWritten;
+    }
+
+    public long bytesRead() {
+        return bytesRead;
+    }
+
+    public long bytesWritten() {
+        return bytesWritten;
+    }
+
+    public long recordsRead() {
+        return kept == null ? 0 : kept.recordsRead();
+    }
+
+    public long recordsKept() {
+        return kept == null ? 0 : kept.recordsKept();
+    }
+
+    /** How full the memory for keys is, from 0 to 1. */
+    public double keysShare() {
+        return (double) keys.keyCount() / keys.keysMax();
+    }
+
+    /** Frees what it holds, and removes what it has written and not put in place. */
+    @Override
+    public void close() throws IOException {
+        reader.close();
+        if (kept != null) {
+            kept.close();
+        }
+        Ready unplaced = ready;
+        NewSegment unfinished = target;
+        ready = null;
+        target = null;
+        if (unplaced != null) {
+            unplaced.with().drop();
+        }
+        if (unfinished != null) {
+            unfinished.drop();
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.taffrail.broker.storage.compact;
+
+import io.taffrail.broker.storage.LogFiles;
+import io.taffrail.broker.storage.segment.Segment;
+import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.kernel.disk.Disk;
+import io.taffrail.protocol.records.BatchHeader;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+
+/**
+ * A segment that is written as a whole beside its log, under names that a start removes, until it
+ * takes the place of others.
+ */
+public final class NewSegment implements KeptRecords.Target {
+
+    private final Disk disk;
+    private final Segment segment;
+    private final int indexIntervalBytes;
+    private final ByteBuffer buffer;
+    private final BatchHeader header = new BatchHeader();
+
+    /**
+     * @param buffer gathers what is written
+     */
+    public NewSegment(
+            Disk disk, Path directory, long baseOffset, int indexIntervalBytes, ByteBuffer buffer)
+            throws IOException {
+        this.disk = disk;
+        this.indexIntervalBytes = indexIntervalBytes;
+        this.buffer = buffer.clear();
+        this.segment = Segment.beside(disk, directory, baseOffset);
+    }
+
+    @Override
+    public void add(ByteBuffer batch) throws IOException {
+        if (segment.sizeBytes() + batch.remaining() > Integer.MAX_VALUE) {
+            throw new IOException(
+                    segment.pathOf(LogFiles.LOG) + " would be longer than a segment can be");
+        }
+        header.wrap(batch, batch.position());
+        int sizeBytes = batch.remaining();
+        if (sizeBytes > buffer.remaining()) {
+            flush();
+        }
+        if (sizeBytes > buffer.remaining()) {
+            write(batch);
+        } else {
+            buffer.put(batch.duplicate());
+        }
+        segment.added(
+                header.baseOffset(),
+                sizeBytes,
+                header.maxTimestamp(),
+                header.lastOffset(),
+                indexIntervalBytes);
+    }
+
+    private void flush() throws IOException {
+        write(buffer.flip());
+        buffer.clear();
+    }
+
+    private void write(ByteBuffer bytes) throws IOException {
+        segment.write(new ByteBuffer[] {bytes}, 1);
+    }
+
+    /** Writes the rest, makes all of it durable, and closes the files. */
+    public void finish() throws IOException {
+        flush();
+        segment.seal();
+        for (AppendFile file : segment.filesToSync()) {
+            file.sync();
+        }
+        segment.close();
+    }
+
+    /** Removes what was written. */
+    public void drop() throws IOException {
+        segment.close();
+        for (String kind : LogFiles.OF_SEGMENT) {
+            disk.delete(pathOf(kind));
+        }
+    }
+
+    /** Where the file of that kind is until the segment is the log's. */
+    public Path pathOf(String kind) {
+        return segment.pathOf(kind + LogFiles.TEMPORARY);
+    }
+
+    public long baseOffset() {
+        return segment.baseOffset();
+    }
+
+    public long sizeBytes() {
+        return segment.sizeBytes();
+    }
+}

@@ -1,0 +1,13 @@
+package io.taffrail.broker.storage.journal;
+
+import io.taffrail.broker.storage.segment.Segment;
+
+/**
+ * The end of a log that has to become durable, when that is all that has to: no file is new, none
+ * was sealed, and everything before it is durable.
+ *
+ * @param log the name of the log's directory
+ * @param position where in the segment the tail begins, in bytes
+ * @param bytes its length; whole batches
+ */
+public record LogTail(String log, Segment segment, long position, int bytes) {}

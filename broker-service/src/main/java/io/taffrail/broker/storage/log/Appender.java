@@ -1,0 +1,384 @@
+package io.taffrail.broker.storage.log;
+
+import io.taffrail.broker.storage.segment.AbortedTransaction;
+import io.taffrail.broker.storage.segment.Segment;
+import io.taffrail.broker.storage.validation.Admission;
+import io.taffrail.broker.storage.validation.AppendRequest;
+import io.taffrail.broker.storage.validation.AppendResult;
+import io.taffrail.broker.storage.validation.AppendResult.Appended;
+import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.BatchValidator;
+import io.taffrail.kernel.disk.DiskFullException;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.GapBatch;
+import io.taffrail.protocol.records.TransactionMarker;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Puts batches at the end of a log: judges each, gives it offsets and epoch in place, and writes
+ * all that fit into the segment with one gathering write. Nothing is counted (offsets, indexes,
+ * epochs) before the write has come back, and a write that fails on a full disk is taken back
+ * whole.
+ *
+ * <p>Lives on the loop that owns the log.
+ */
+final class Appender {
+
+    private final LogState state;
+    private final BatchValidator validator;
+    private final Admission admission;
+    private final ProducerCheck producers;
+    private final long jitterMs;
+    private final BatchHeader header = new BatchHeader();
+
+    // The batches of the write that is being gathered.
+    private ByteBuffer[] buffers = new ByteBuffer[16];
+    private final ArrayList<PendingBatch> pending = new ArrayList<>();
+    private long pendingBytes;
+    private boolean isFull;
+    private long nextOffset;
+
+    /** A batch that has its offsets and waits for the write. */
+    private record PendingBatch(
+            int request,
+            long baseOffset,
+            long lastOffset,
+            int sizeBytes,
+            int leaderEpoch,
+            long maxTimestamp,
+            long maxTimestampOffset,
+            long logAppendTimeMs) {}
+
+    Appender(LogState state, BatchValidator validator, long jitterMs) {
+        this.state = state;
+        this.validator = validator;
+        this.admission = new Admission(validator);
+        this.producers = new ProducerCheck(state);
+        this.jitterMs = jitterMs;
+    }
+
+    /**
+     * Appends as the leader.
+     *
+     * @return one result for each request, in their order
+     * @throws IOException when the disk has failed, and what is on it is unknown
+     */
+    AppendResult[] append(List<AppendRequest> requests, int leaderEpoch, long nowMs)
+            throws IOException {
+        var results = new AppendResult[requests.size()];
+        nextOffset = state.endOffset;
+        admission.beginTurn();
+        producers.beginTurn();
+        for (int i = 0; i < results.length; i++) {
+            AppendRequest request = requests.get(i);
+            ByteBuffer batch = request.batches();
+            AppendResult settled = admission.refusal(request, state.config, leaderEpoch, nowMs);
+            if (settled == null) {
+                settled = producers.check(request, nextOffset);
+            }
+            if (settled == null) {
+                ByteBuffer stored = validator.asStored(batch, state.config);
+                settled =
+                        stored == null
+                                ? new Refused(validator.tooLargeAsStored(state.config))
+                                : null;
+                batch = stored == null ? batch : stored;
+            }
+            if (settled == null) {
+                settled = makeRoom(request, batch, validator.maxTimestamp(), nowMs, results);
+            }
+            if (settled == null) {
+                enqueue(i, batch, leaderEpoch, nowMs);
+            } else {
+                results[i] = settled;
+            }
+        }
+        flush(results);
+        return results;
+    }
+
+    /** Rolls the segment when the batch must not go into it; a refusal when that fails. */
+    private @Nullable AppendResult makeRoom(
+            @Nullable AppendRequest request,
+            ByteBuffer batch,
+            long batchTimestamp,
+            long nowMs,
+            AppendResult[] results)
+            throws IOException {
+        if (!mustRoll(batch.remaining(), batchTimestamp, nowMs)) {
+            return makeRoomInIndex(batch);
+        }
+        if (!flush(results) && request != null) {
+            // The write was taken back, and with it perhaps the batch that this one follows.
+            AppendResult settled = producers.check(request, nextOffset);
+            if (settled != null) {
+                return settled;
+            }
+        }
+        if (state.active().sizeBytes() == 0) {
+            return makeRoomInIndex(batch);
+        }
+        try {
+            state.roll();
+            return makeRoomInIndex(batch);
+        } catch (DiskFullException e) {
+            return full(e);
+        }
+    }
+
+    /** Readers must hear of every aborted transaction, so none is aborted without space for it. */
+    private @Nullable AppendResult makeRoomInIndex(ByteBuffer batch) throws IOException {
+        header.wrap(batch, batch.position());
+        boolean isAbort =
+                header.isControl()
+                        && state.producers.isAborted(
+                                header, TransactionMarker.in(batch, header.position()));
+        return isAbort && !state.reserveAborted()
+                ? full(new DiskFullException("no space for its index of aborted transactions"))
+                : null;
+    }
+
+    private boolean mustRoll(int batchBytes, long batchTimestamp, long nowMs) throws IOException {
+        Segment active = state.active();
+        long size = active.sizeBytes() + pendingBytes;
+        long usedSinceMs = active.usedSinceMs(nowMs);
+        if (size == 0) {
+            return false;
+        }
+        long relativeOffsetMax = Integer.MAX_VALUE - 1_000_000L;
+        return size + batchBytes > state.config.segmentBytes()
+                || nextOffset - active.baseOffset() > relativeOffsetMax
+                || active.isIndexFull(state.config.indexBytes())
+                || isOld(active.firstTimestamp(), batchTimestamp, nowMs - usedSinceMs);
+    }
+
+    /** By the records' own time, or by the clock where the first of them carries none. */
+    private boolean isOld(long firstTimestamp, long timestamp, long usedForMs) {
+        long ageMs = firstTimestamp >= 0 ? timestamp - firstTimestamp : usedForMs;
+        return ageMs > state.config.segmentMs() - jitterMs;
+    }
+
+    private void enqueue(int request, ByteBuffer batch, int leaderEpoch, long nowMs)
+            throws IOException {
+        header.wrap(batch, batch.position());
+        header.baseOffset(nextOffset);
+        header.partitionLeaderEpoch(leaderEpoch);
+        add(
+                request,
+                batch,
+                validator.maxTimestamp(),
+                nextOffset + validator.maxTimestampDelta(),
+                state.config.isLogAppendTime() ? nowMs : BatchHeader.NO_TIMESTAMP,
+                nowMs);
+    }
+
+    /** The header is on the batch, whose offset and epoch are final. */
+    private void add(
+            int request,
+            ByteBuffer batch,
+            long maxTimestamp,
+            long maxTimestampOffset,
+            long logAppendTimeMs,
+            long nowMs)
+            throws IOException {
+        if (pending.size() == buffers.length) {
+            buffers = Arrays.copyOf(buffers, 2 * buffers.length);
+        }
+        buffers[pending.size()] = batch;
+        pending.add(
+                new PendingBatch(
+                        request,
+                        header.baseOffset(),
+                        header.lastOffset(),
+                        batch.remaining(),
+                        header.partitionLeaderEpoch(),
+                        maxTimestamp,
+                        maxTimestampOffset,
+                        logAppendTimeMs));
+        pendingBytes += batch.remaining();
+        nextOffset = header.nextOffset();
+        if (header.hasProducerId()) {
+            TransactionMarker marker =
+                    header.isControl() ? TransactionMarker.in(batch, header.position()) : null;
+            AbortedTransaction aborted = state.producers.update(header, marker, nowMs);
+            if (aborted != null) {
+                // A write that is taken back takes it back, too.
+                state.active().abortedOrNew(false).append(aborted);
+            }
+        }
+    }
+
+    /**
+     * Writes what was gathered, and settles its requests.
+     *
+     * @return false when the disk was full and all of it was taken back
+     */
+    private boolean flush(AppendResult[] results) throws IOException {
+        if (pending.isEmpty()) {
+            return true;
+        }
+        Segment active = state.active();
+        try {
+            active.write(buffers, pending.size());
+            for (PendingBatch batch : pending) {
+                count(active, batch, results);
+            }
+            state.producers.commit();
+            isFull = false;
+            return true;
+        } catch (DiskFullException e) {
+            active.undoWrite(state.endOffset);
+            state.producers.rollBack();
+            nextOffset = state.endOffset;
+            for (PendingBatch batch : pending) {
+                results[batch.request] = full(e);
+            }
+            takeBackDuplicates(results, e);
+            return false;
+        } finally {
+            Arrays.fill(buffers, 0, pending.size(), null);
+            pending.clear();
+            pendingBytes = 0;
+        }
+    }
+
+    /** What came twice in this turn is not there either. */
+    private void takeBackDuplicates(AppendResult[] results, DiskFullException e) {
+        for (int i = 0; i < results.length; i++) {
+            boolean isGone =
+                    results[i] instanceof Appended appended
+                            && appended.isDuplicate()
+                            && appended.lastOffset() >= state.endOffset;
+            if (isGone) {
+                results[i] = full(e);
+            }
+        }
+    }
+
+    private void count(Segment active, PendingBatch batch, AppendResult[] results)
+            throws IOException {
+        active.added(
+                batch.baseOffset,
+                batch.sizeBytes,
+                batch.maxTimestamp,
+                batch.maxTimestampOffset,
+                state.config.indexIntervalBytes());
+        state.epochs = state.epochs.with(batch.leaderEpoch, batch.baseOffset);
+        state.endOffset = batch.lastOffset + 1;
+        results[batch.request] =
+                new Appended(
+                        batch.baseOffset,
+                        batch.lastOffset,
+                        batch.logAppendTimeMs,
+                        state.logStartOffset,
+                        false);
+    }
+
+    /** Whether the last append that came to the disk was refused, since that was full. */
+    boolean isFull() {
+        return isFull;
+    }
+
+    private AppendResult full(DiskFullException e) {
+        isFull = true;
+        return new Refused(
+                new Rejected(
+                        Rejection.KAFKA_STORAGE_ERROR,
+                        "the disk of "
+                                + state.directory
+                                + " is full: free some space, or lower retention; writes go on by"
+                                + " themselves when there is room ("
+                                + e.getMessage()
+                                + ")"));
+    }
+
+    /**
+     * Appends batches that a leader has numbered, as they are. A batch that is cut off at the end
+     * of the buffer is left for the next fetch.
+     */
+    AppendResult appendAsFollower(ByteBuffer batches, long nowMs) throws IOException {
+        var results = new AppendResult[1];
+        nextOffset = state.endOffset;
+        long firstOffset = -1;
+        int position = batches.position();
+        while (batches.limit() - position >= BatchHeader.SIZE_BYTES) {
+            header.wrap(batches, position);
+            long sizeBytes = header.sizeInBytes();
+            if (sizeBytes > batches.limit() - position) {
+                break;
+            }
+            Rejected wrong = judgeReplicated(sizeBytes);
+            if (wrong != null) {
+                flush(results);
+                return new Refused(wrong);
+            }
+            boolean isBegunBefore = header.baseOffset() < nextOffset;
+            ByteBuffer batch =
+                    isBegunBefore
+                            ? GapBatch.from(nextOffset, header)
+                            : batches.slice(position, (int) sizeBytes);
+            AppendResult refused = makeRoom(null, batch, header.maxTimestamp(), nowMs, results);
+            if (refused == null && results[0] instanceof Refused full) {
+                // What this batch follows was taken back, so it would leave a gap.
+                refused = full;
+            }
+            if (refused != null) {
+                // Those before it have found room.
+                flush(results);
+                return refused;
+            }
+            header.wrap(batch, 0);
+            firstOffset = firstOffset < 0 ? header.baseOffset() : firstOffset;
+            add(
+                    0,
+                    batch,
+                    header.maxTimestamp(),
+                    header.lastOffset(),
+                    BatchHeader.NO_TIMESTAMP,
+                    nowMs);
+            position += (int) sizeBytes;
+        }
+        flush(results);
+        if (results[0] instanceof Refused refused) {
+            return refused;
+        }
+        return new Appended(
+                firstOffset < 0 ? state.endOffset : firstOffset,
+                state.endOffset - 1,
+                BatchHeader.NO_TIMESTAMP,
+                state.logStartOffset,
+                false);
+    }
+
+    private @Nullable Rejected judgeReplicated(long sizeBytes) {
+        if (sizeBytes < BatchHeader.SIZE_BYTES
+                || header.magic() != BatchHeader.MAGIC
+                || header.lastOffsetDelta() < 0
+                || !header.isCrcValid()) {
+            return new Rejected(
+                    Rejection.CORRUPT_MESSAGE,
+                    "the batch from the leader at offset "
+                            + nextOffset
+                            + " was damaged on its way, or on the leader's disk");
+        }
+        // A leader may have compacted its log across the end of this one.
+        boolean isGapBeyond = GapBatch.isGap(header) && header.lastOffset() >= nextOffset;
+        if (header.baseOffset() < nextOffset && !isGapBeyond) {
+            return new Rejected(
+                    Rejection.OFFSET_OUT_OF_RANGE,
+                    "the leader sent offset "
+                            + header.baseOffset()
+                            + ", and "
+                            + nextOffset
+                            + " is the next one here");
+        }
+        return null;
+    }
+}

@@ -1,0 +1,86 @@
+package io.taffrail.broker.storage.log;
+
+import io.taffrail.broker.storage.log.Retention.SegmentAge;
+import io.taffrail.broker.storage.segment.RetiredSegments;
+import io.taffrail.broker.storage.segment.Segment;
+import io.taffrail.kernel.disk.DiskFullException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The work that time brings to a log: it deletes what {@link Retention} no longer keeps, and
+ * forgets producers that are gone. Age alone rolls no segment: that is seen to when the next batch
+ * comes.
+ *
+ * <p>Lives on the loop that owns the log.
+ */
+final class LogTrim {
+
+    private final LogState state;
+    private final RetiredSegments retired;
+
+    LogTrim(LogState state, RetiredSegments retired) {
+        this.state = state;
+        this.retired = retired;
+    }
+
+    /** Forgets producers that are gone, and removes files whose time is over. */
+    void tidy(long producerExpirationMs, long nowMs) throws IOException {
+        state.producers.expire(nowMs, producerExpirationMs);
+        retired.deleteDue(nowMs);
+    }
+
+    /**
+     * Deletes the oldest segments, as far as retention goes.
+     *
+     * @return whether readers need a new view
+     */
+    boolean retain(long highWatermark, long nowMs) throws IOException {
+        int count =
+                Retention.segmentsToDelete(
+                        ages(), state.logStartOffset, highWatermark, state.config, nowMs);
+        if (count == state.segments.size() && !roll()) {
+            count--;
+        }
+        if (count > 0) {
+            delete(count, nowMs);
+        }
+        return count > 0;
+    }
+
+    private List<SegmentAge> ages() throws IOException {
+        var ages = new ArrayList<SegmentAge>(state.segments.size());
+        for (int i = 0; i < state.segments.size(); i++) {
+            Segment segment = state.segments.get(i);
+            boolean isActive = segment == state.active();
+            long end = isActive ? state.endOffset : state.segments.get(i + 1).baseOffset();
+            long newestMs = segment.sizeBytes() == 0 ? 0 : segment.newestMs();
+            ages.add(new SegmentAge(end, segment.sizeBytes(), newestMs));
+        }
+        return ages;
+    }
+
+    private boolean roll() throws IOException {
+        try {
+            state.roll();
+            return true;
+        } catch (DiskFullException e) {
+            // Retention may be what makes room, so it goes on with the segments there are.
+            return false;
+        }
+    }
+
+    private void delete(int count, long nowMs) throws IOException {
+        long newStart = state.segments.get(count).baseOffset();
+        state.logStartOffset = Math.max(state.logStartOffset, newStart);
+        state.epochs = state.epochs.startingAt(state.logStartOffset);
+        for (int i = 0; i < count; i++) {
+            Segment oldest = state.segments.remove(0);
+            state.unsyncedSealed.remove(oldest);
+            retired.add(oldest, nowMs + state.config.fileDeleteDelayMs());
+        }
+        state.deleteSnapshotsOutside(newStart, state.endOffset);
+        state.isDirectoryDirty = true;
+    }
+}

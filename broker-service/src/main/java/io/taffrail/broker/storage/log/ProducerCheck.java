@@ -1,0 +1,155 @@
+package io.taffrail.broker.storage.log;
+
+import io.taffrail.broker.storage.producer.ProducerStates.MarkerVerdict;
+import io.taffrail.broker.storage.producer.ProducerStates.Verdict;
+import io.taffrail.broker.storage.validation.AppendOrigin;
+import io.taffrail.broker.storage.validation.AppendRequest;
+import io.taffrail.broker.storage.validation.AppendResult;
+import io.taffrail.broker.storage.validation.AppendResult.Appended;
+import io.taffrail.broker.storage.validation.AppendResult.Awaited;
+import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.TransactionMarker;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether a batch comes in the turn of its producer: after the sequence that the log knows, in a
+ * transaction that its coordinator knows, and once. Lives on the loop that owns the log.
+ */
+final class ProducerCheck {
+
+    private static final Refused UNCONFIRMED =
+            new Refused(
+                    new Rejected(
+                            Rejection.INVALID_TXN_STATE,
+                            "the coordinator has not confirmed that the partition is a part of the"
+                                    + " producer's transaction"),
+                    List.of(),
+                    Awaited.COORDINATOR);
+
+    private final LogState state;
+    private final BatchHeader header = new BatchHeader();
+
+    /** Of this turn: what else they send comes after the batch that is to be confirmed. */
+    private final Set<Long> unconfirmedProducers = new HashSet<>();
+
+    ProducerCheck(LogState state) {
+        this.state = state;
+    }
+
+    /** Other appends come, in a write of their own. */
+    void beginTurn() {
+        if (!unconfirmedProducers.isEmpty()) {
+            unconfirmedProducers.clear();
+        }
+    }
+
+    /**
+     * @param nextOffset behind all that came before, written or not
+     * @return a result when the request is settled without a write, else null
+     */
+    @Nullable AppendResult check(AppendRequest request, long nextOffset) {
+        ByteBuffer batch = request.batches();
+        header.wrap(batch, batch.position());
+        if (!header.hasProducerId()) {
+            return null;
+        }
+        if (header.isControl()) {
+            return request.origin().isMarker() ? checkMarker(request, nextOffset) : null;
+        }
+        boolean isBehindUnconfirmed =
+                !unconfirmedProducers.isEmpty()
+                        && header.isTransactional()
+                        && unconfirmedProducers.contains(header.producerId());
+        if (isBehindUnconfirmed) {
+            return unconfirmed();
+        }
+        return switch (state.producers.check(header)) {
+            case Verdict.InOrder() -> null;
+            case Verdict.Begins() -> begin(request.origin());
+            case Verdict.Duplicate(long first, long last) ->
+                    new Appended(first, last, BatchHeader.NO_TIMESTAMP, state.logStartOffset, true);
+            case Verdict.LongSince(long before) ->
+                    new Appended(
+                            Appended.FORGOTTEN,
+                            before - 1,
+                            BatchHeader.NO_TIMESTAMP,
+                            state.logStartOffset,
+                            true);
+            case Verdict.Wrong(Rejected wrong) -> new Refused(wrong);
+        };
+    }
+
+    private @Nullable AppendResult begin(AppendOrigin origin) {
+        if (origin == AppendOrigin.CONFIRMED_CLIENT) {
+            return null;
+        }
+        boolean misses =
+                origin == AppendOrigin.NEXT_EPOCH_CLIENT
+                        && header.baseSequence() != 0
+                        && state.producers.entryOf(header.producerId()) == null;
+        return misses
+                ? new Refused(
+                        new Rejected(
+                                Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER,
+                                "sequence "
+                                        + header.baseSequence()
+                                        + " cannot be the first of producer "
+                                        + header.producerId()
+                                        + " in a transaction: what comes before it is missing"))
+                : unconfirmed();
+    }
+
+    private AppendResult unconfirmed() {
+        unconfirmedProducers.add(header.producerId());
+        if (header.isLogAppendTime()) {
+            header.unstampLogAppendTime();
+        }
+        return UNCONFIRMED;
+    }
+
+    private @Nullable AppendResult checkMarker(AppendRequest request, long nextOffset) {
+        TransactionMarker marker = TransactionMarker.in(request.batches(), header.position());
+        if (marker == null) {
+            return new Refused(
+                    new Rejected(
+                            Rejection.INVALID_RECORD, "the control batch ends no transaction"));
+        }
+        boolean isOfNextEpoch = request.origin() == AppendOrigin.NEXT_EPOCH_MARKER;
+        MarkerVerdict verdict = state.producers.checkMarker(header, marker, isOfNextEpoch);
+        return switch (verdict) {
+            case NEEDED -> null;
+            // Where it is, the log does not remember: it is replicated when all of this is.
+            case DONE ->
+                    new Appended(
+                            Appended.FORGOTTEN,
+                            nextOffset - 1,
+                            BatchHeader.NO_TIMESTAMP,
+                            state.logStartOffset,
+                            true);
+            case OF_OLD_EPOCH ->
+                    new Refused(
+                            new Rejected(
+                                    Rejection.INVALID_PRODUCER_EPOCH,
+                                    "a marker of epoch "
+                                            + header.producerEpoch()
+                                            + " cannot end what producer "
+                                            + header.producerId()
+                                            + " does in a newer one"));
+            case OF_OLD_COORDINATOR ->
+                    new Refused(
+                            new Rejected(
+                                    Rejection.TRANSACTION_COORDINATOR_FENCED,
+                                    "coordinator epoch "
+                                            + marker.coordinatorEpoch()
+                                            + " is older than that of the last marker of producer "
+                                            + header.producerId()));
+        };
+    }
+}

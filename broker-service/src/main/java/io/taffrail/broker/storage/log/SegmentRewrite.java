@@ -1,0 +1,182 @@
+package io.taffrail.broker.storage.log;
+
+import io.taffrail.broker.storage.compact.NewSegment;
+import io.taffrail.broker.storage.segment.Segment;
+import io.taffrail.broker.storage.segment.SegmentBatches;
+import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.GapBatch;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a damaged segment of a compacted log whole again. Replicas compact by themselves, so
+ * another one's batch need not fit where the damaged one lies: the segment is written anew, with
+ * its own batches up to the damage and another replica's from there on.
+ *
+ * <p>Lives on the loop that owns the log.
+ */
+public final class SegmentRewrite {
+
+    private static final int BUFFER_BYTES = 64 * 1024;
+
+    private final LogState state;
+    private final SegmentReplacement replacement;
+    private final Segment damaged;
+    private final long endOffset;
+    private final long wholeUpToOffset;
+    private final SegmentBatches own;
+    private final NewSegment target;
+    private final BatchHeader header = new BatchHeader();
+    private final int cuts;
+    private long nextOffset;
+
+    private SegmentRewrite(
+            LogState state,
+            SegmentReplacement replacement,
+            Segment damaged,
+            long endOffset,
+            long wholeUpToOffset)
+            throws IOException {
+        this.state = state;
+        this.replacement = replacement;
+        this.damaged = damaged;
+        this.endOffset = endOffset;
+        this.wholeUpToOffset = wholeUpToOffset;
+        this.nextOffset = damaged.baseOffset();
+        this.cuts = state.cuts;
+        this.own =
+                new SegmentBatches(
+                        damaged, damaged.baseOffset(), ByteBuffer.allocate(BUFFER_BYTES));
+        this.target =
+                new NewSegment(
+                        state.disk,
+                        state.directory,
+                        damaged.baseOffset(),
+                        state.config.indexIntervalBytes(),
+                        ByteBuffer.allocate(BUFFER_BYTES));
+    }
+
+    /**
+     * @param at where the damage was found
+     * @return null when the segment is gone
+     */
+    static @Nullable SegmentRewrite begin(
+            LogState state, SegmentReplacement replacement, Inspection at) throws IOException {
+        for (int i = 0; i + 1 < state.segments.size(); i++) {
+            Segment each = state.segments.get(i);
+            if (each.baseOffset() == at.segmentBaseOffset()) {
+                long endOffset = state.segments.get(i + 1).baseOffset();
+                return new SegmentRewrite(state, replacement, each, endOffset, at.offset());
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Copies on what lies before the damage.
+     *
+     * @param bytes about how many to copy now
+     * @return false when all of it is copied
+     */
+    public boolean copyOwn(int bytes) throws IOException {
+        long copied = 0;
+        while (nextOffset < wholeUpToOffset && copied < bytes && own.next()) {
+            int sizeBytes = own.header().sizeInBytes();
+            nextOffset = own.header().nextOffset();
+            target.add(own.buffer().slice(own.position(), sizeBytes));
+            copied += sizeBytes;
+        }
+        return nextOffset < wholeUpToOffset;
+    }
+
+    /** From where on another replica's batches are wanted. */
+    public long nextOffset() {
+        return nextOffset;
+    }
+
+    public boolean isComplete() {
+        return nextOffset == endOffset;
+    }
+
+    /**
+     * Takes what another replica shows from {@link #nextOffset} on.
+     *
+     * @return whether any of it was of use
+     */
+    public boolean add(ByteBuffer batches) throws IOException {
+        long before = nextOffset;
+        int at = batches.position();
+        while (!isComplete() && batches.limit() - at >= BatchHeader.SIZE_BYTES) {
+            header.wrap(batches, at);
+            int sizeBytes = header.sizeInBytes();
+            boolean isWhole =
+                    header.magic() == BatchHeader.MAGIC
+                            && sizeBytes >= BatchHeader.SIZE_BYTES
+                            && sizeBytes <= batches.limit() - at
+                            && header.isCrcValid();
+            if (!isWhole || !take(batches.slice(at, sizeBytes))) {
+                break;
+            }
+            at += sizeBytes;
+        }
+        return nextOffset > before;
+    }
+
+    private boolean take(ByteBuffer batch) throws IOException {
+        long first = header.baseOffset();
+        long next = header.nextOffset();
+        if (first >= endOffset) {
+            leaveGap(endOffset);
+            return true;
+        }
+        boolean isGap = GapBatch.isGap(header);
+        boolean isFit =
+                (first >= nextOffset || isGap && next > nextOffset)
+                        && (next <= endOffset || isGap)
+                        && header.partitionLeaderEpoch() == state.epochs.epochOf(first);
+        if (!isFit) {
+            return false;
+        }
+        if (isGap && (first < nextOffset || next > endOffset)) {
+            leaveGap(Math.min(next, endOffset));
+            return true;
+        }
+        leaveGap(first);
+        target.add(batch);
+        nextOffset = next;
+        return true;
+    }
+
+    /** The other replica has nothing up to there. */
+    private void leaveGap(long upToOffset) throws IOException {
+        while (nextOffset < upToOffset) {
+            int epoch = state.epochs.epochOf(nextOffset);
+            long epochEnd = state.epochs.endOffsetFor(epoch, state.endOffset).endOffset();
+            long end = epochEnd <= nextOffset ? upToOffset : Math.min(upToOffset, epochEnd);
+            target.add(GapBatch.of(nextOffset, end - 1, epoch, BatchHeader.NO_TIMESTAMP));
+            nextOffset = end;
+        }
+    }
+
+    /** Makes it durable, when it is complete. */
+    public void finish() throws IOException {
+        target.finish();
+    }
+
+    /**
+     * Puts the new segment in the place of the damaged one.
+     *
+     * @return false when the log has changed meanwhile
+     */
+    boolean place(long nowMs) throws IOException {
+        return cuts == state.cuts
+                && replacement.replace(List.of(damaged), endOffset, target, nowMs);
+    }
+
+    /** Removes what was written; not after it was put in its place. */
+    public void drop() throws IOException {
+        target.drop();
+    }
+}

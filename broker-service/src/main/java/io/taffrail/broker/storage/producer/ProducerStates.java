@@ -1,0 +1,318 @@
+package io.taffrail.broker.storage.producer;
+
+import io.taffrail.broker.storage.segment.AbortedTransaction;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.TransactionMarker;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The producers that a log knows, by which an idempotent producer's record is in the log once
+ * whatever is retried. Owned by the log's loop.
+ *
+ * <p>{@link #check} reads, {@link #update} writes. Until {@link #commit} updates can be taken back,
+ * because the batch that caused them may yet fail on the disk.
+ */
+public final class ProducerStates {
+
+    private final Map<Long, ProducerEntry> entries = new HashMap<>();
+    private final ArrayDeque<Undo> undos = new ArrayDeque<>();
+    private final OpenTransactions transactions = new OpenTransactions();
+
+    /**
+     * @param isEnd whether the update ended a transaction
+     */
+    private record Undo(long producerId, @Nullable ProducerEntry before, boolean isEnd) {}
+
+    /** What {@link #check} found. */
+    public sealed interface Verdict {
+        /** The batch is the next one of its producer. */
+        record InOrder() implements Verdict {}
+
+        /** The batch is in the log already, at these offsets. */
+        record Duplicate(long firstOffset, long lastOffset) implements Verdict {}
+
+        /** The batch is in the log already, somewhere before this offset. */
+        record LongSince(long beforeOffset) implements Verdict {}
+
+        /**
+         * The batch is the next one of its producer, and would be the first of a transaction here:
+         * its coordinator has to know of that before.
+         */
+        record Begins() implements Verdict {}
+
+        record Wrong(Rejected rejected) implements Verdict {}
+    }
+
+    private static final Verdict IN_ORDER = new Verdict.InOrder();
+    private static final Verdict BEGINS = new Verdict.Begins();
+
+    int size() {
+        return entries.size();
+    }
+
+    public Collection<ProducerEntry> entries() {
+        return entries.values();
+    }
+
+    public @Nullable ProducerEntry entryOf(long producerId) {
+        return entries.get(producerId);
+    }
+
+    /** Judges a producer's batch. A producer that is not known may start at any sequence. */
+    public Verdict check(BatchHeader batch) {
+        ProducerEntry entry = entries.get(batch.producerId());
+        if (entry == null) {
+            return batch.isTransactional() ? BEGINS : IN_ORDER;
+        }
+        short epoch = batch.producerEpoch();
+        int firstSequence = batch.baseSequence();
+        if (epoch < entry.epoch()) {
+            return wrong(
+                    Rejection.INVALID_PRODUCER_EPOCH,
+                    "epoch "
+                            + epoch
+                            + " of producer "
+                            + entry.producerId()
+                            + " is older than "
+                            + entry.epoch()
+                            + ": a newer instance of this producer has taken over");
+        }
+        if (epoch > entry.epoch()) {
+            return firstSequence == 0
+                    ? inOrder(entry, batch)
+                    : wrong(
+                            Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER,
+                            "sequence "
+                                    + firstSequence
+                                    + " of producer "
+                                    + entry.producerId()
+                                    + " cannot be the first of the new epoch "
+                                    + epoch
+                                    + ": it must be 0");
+        }
+        int slot = entry.slotOf(firstSequence, batch.lastSequence());
+        if (slot >= 0) {
+            return new Verdict.Duplicate(entry.firstOffsets()[slot], entry.lastOffsets()[slot]);
+        }
+        if (entry.hasLongHad(firstSequence, batch.lastSequence())) {
+            return new Verdict.LongSince(entry.firstOffsets()[0]);
+        }
+        return entry.isNext(firstSequence)
+                ? inOrder(entry, batch)
+                : wrong(
+                        Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER,
+                        "sequence "
+                                + firstSequence
+                                + " of producer "
+                                + entry.producerId()
+                                + " in epoch "
+                                + epoch
+                                + " does not follow "
+                                + entry.lastSequence());
+    }
+
+    private static Verdict inOrder(ProducerEntry entry, BatchHeader batch) {
+        if (batch.isTransactional()) {
+            return entry.isInTransaction(batch.producerEpoch()) ? IN_ORDER : BEGINS;
+        }
+        return entry.txnFirstOffset() < 0
+                ? IN_ORDER
+                : wrong(
+                        Rejection.INVALID_TXN_STATE,
+                        "producer "
+                                + entry.producerId()
+                                + " has a transaction open here since offset "
+                                + entry.txnFirstOffset()
+                                + ", and the batch is not a part of it: end the transaction first");
+    }
+
+    private static Verdict wrong(Rejection reason, String message) {
+        return new Verdict.Wrong(new Rejected(reason, message));
+    }
+
+    /**
+     * Judges the marker that a transaction's coordinator wants to be written.
+     *
+     * @param isOfNextEpoch whether the marker carries the epoch that the producer goes on with, as
+     *     in the second version of transactions (KIP-890)
+     */
+    public MarkerVerdict checkMarker(
+            BatchHeader batch, TransactionMarker marker, boolean isOfNextEpoch) {
+        ProducerEntry entry = entries.get(batch.producerId());
+        if (entry == null) {
+            return MarkerVerdict.NEEDED;
+        }
+        short epoch = batch.producerEpoch();
+        boolean isEndedAlready = isOfNextEpoch && entry.txnFirstOffset() < 0;
+        if (epoch < entry.epoch() && !isEndedAlready) {
+            return MarkerVerdict.OF_OLD_EPOCH;
+        }
+        if (marker.coordinatorEpoch() < entry.coordinatorEpoch()) {
+            return MarkerVerdict.OF_OLD_COORDINATOR;
+        }
+        return isOfNextEpoch && epoch <= entry.epoch() ? MarkerVerdict.DONE : MarkerVerdict.NEEDED;
+    }
+
+    /** What {@link #checkMarker} found. */
+    public enum MarkerVerdict {
+        NEEDED,
+        /** It is in the log already. */
+        DONE,
+        OF_OLD_EPOCH,
+        OF_OLD_COORDINATOR
+    }
+
+    /**
+     * Takes a batch into account whose offsets are assigned.
+     *
+     * @param marker what a control batch says; null of other batches
+     * @param appendMs when it was appended, by this broker's clock
+     * @return the transaction that it aborts, or null
+     */
+    public @Nullable AbortedTransaction update(
+            BatchHeader batch, @Nullable TransactionMarker marker, long appendMs) {
+        ProducerEntry before = entries.get(batch.producerId());
+        if (batch.isControl()) {
+            // A marker of a producer that is not known has nothing to end here.
+            return marker == null || before == null ? null : end(before, batch, marker, appendMs);
+        }
+        add(before, batch, batch.isTransactional(), appendMs);
+        return null;
+    }
+
+    /** The same for a batch of which is known that its transaction has ended, if it was in one. */
+    public void updateEnded(BatchHeader batch, long appendMs) {
+        add(entries.get(batch.producerId()), batch, false, appendMs);
+    }
+
+    private void add(
+            @Nullable ProducerEntry before,
+            BatchHeader batch,
+            boolean isTransactional,
+            long appendMs) {
+        long producerId = batch.producerId();
+        ProducerEntry base =
+                before != null
+                        ? before
+                        : ProducerEntry.empty(producerId, batch.producerEpoch(), appendMs);
+        undos.addLast(new Undo(producerId, before, false));
+        put(
+                base.with(
+                        batch.producerEpoch(),
+                        batch.baseSequence(),
+                        batch.lastSequence(),
+                        batch.baseOffset(),
+                        batch.lastOffset(),
+                        appendMs,
+                        isTransactional));
+    }
+
+    /** Whether the control batch would abort a transaction that is open. */
+    public boolean isAborted(BatchHeader batch, @Nullable TransactionMarker marker) {
+        ProducerEntry entry = entries.get(batch.producerId());
+        boolean isOpen = entry != null && entry.txnFirstOffset() >= 0;
+        return isOpen && marker != null && !marker.isCommit();
+    }
+
+    private @Nullable AbortedTransaction end(
+            ProducerEntry before, BatchHeader batch, TransactionMarker marker, long appendMs) {
+        long firstOffset = before.txnFirstOffset();
+        long markerOffset = batch.baseOffset();
+        undos.addLast(new Undo(before.producerId(), before, firstOffset >= 0));
+        put(before.withMarker(batch.producerEpoch(), marker.coordinatorEpoch(), appendMs));
+        if (firstOffset < 0) {
+            return null;
+        }
+        transactions.awaitReplication(firstOffset, markerOffset);
+        long stillOpen = transactions.firstOpenOffset();
+        return marker.isCommit()
+                ? null
+                : new AbortedTransaction(
+                        before.producerId(),
+                        firstOffset,
+                        markerOffset,
+                        stillOpen < 0 ? markerOffset + 1 : stillOpen);
+    }
+
+    /** Makes all updates since the last commit final. */
+    public void commit() {
+        undos.clear();
+    }
+
+    /** Takes back all updates since the last commit. */
+    public void rollBack() {
+        while (!undos.isEmpty()) {
+            Undo undo = undos.removeLast();
+            if (undo.isEnd) {
+                transactions.takeBackLastEnd();
+            }
+            if (undo.before == null) {
+                ProducerEntry removed = entries.remove(undo.producerId);
+                track(removed == null ? -1 : removed.txnFirstOffset(), -1, 0);
+            } else {
+                put(undo.before);
+            }
+        }
+    }
+
+    public void put(ProducerEntry entry) {
+        ProducerEntry before = entries.put(entry.producerId(), entry);
+        track(
+                before == null ? -1 : before.txnFirstOffset(),
+                entry.txnFirstOffset(),
+                entry.lastAppendMs());
+    }
+
+    private void track(long openBefore, long openNow, long nowMs) {
+        if (openBefore != openNow) {
+            if (openBefore >= 0) {
+                transactions.end(openBefore);
+            }
+            if (openNow >= 0) {
+                transactions.begin(openNow, nowMs);
+            }
+        }
+    }
+
+    public void clear() {
+        entries.clear();
+        transactions.clear();
+        undos.clear();
+    }
+
+    /** Forgets producers that have been silent for too long and have no open transaction. */
+    public void expire(long nowMs, long expirationMs) {
+        entries.values()
+                .removeIf(entry ->
+                        entry.txnFirstOffset() < 0 && nowMs - entry.lastAppendMs() >= expirationMs);
+    }
+
+    /** The transactions that readers of committed records wait for. */
+    public OpenTransactions transactions() {
+        return transactions;
+    }
+
+    /** The producers as values. */
+    public List<ActiveProducer> describe() {
+        var described = new ArrayList<ActiveProducer>(entries.size());
+        for (ProducerEntry entry : entries.values()) {
+            described.add(
+                    new ActiveProducer(
+                            entry.producerId(),
+                            entry.epoch(),
+                            entry.lastSequence(),
+                            entry.lastAppendMs(),
+                            entry.coordinatorEpoch(),
+                            entry.txnFirstOffset()));
+        }
+        return described;
+    }
+}

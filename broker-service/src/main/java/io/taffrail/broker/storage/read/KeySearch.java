@@ -1,0 +1,86 @@
+package io.taffrail.broker.storage.read;
+
+import io.taffrail.broker.storage.DamagedLogException;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
+import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.BatchReader;
+import io.taffrail.protocol.records.CorruptBatchException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/** Looks for a key in the last batches of a log, which are mostly still in the system's memory. */
+public final class KeySearch {
+
+    private static final int RECORD_BYTES_MAX = 64 << 20;
+    private static final long DECOMPRESSED_BYTES_MAX = 256L << 20;
+
+    /** No record has the key. */
+    public static final long NONE = -1;
+
+    private KeySearch() {}
+
+    /**
+     * What was found.
+     *
+     * @param newestOffset of the key's newest record, or {@link #NONE}
+     * @param nextOffset behind the last batch that was read
+     */
+    public record Found(long newestOffset, long nextOffset) {}
+
+    /**
+     * Reads from an offset to the end of the log, or until the bound. A record of an open
+     * transaction counts, since it may be committed; one that was aborted does not.
+     *
+     * @param bytesMax the most to read; a batch that has more is not read
+     */
+    public static Found search(LogView log, byte[] key, long fromOffset, int bytesMax)
+            throws IOException {
+        ByteBuffer wanted = ByteBuffer.wrap(key);
+        var aborted = new AbortedBatches(log);
+        var found = new Found(NONE, Math.max(fromOffset, log.logStartOffset()));
+        int bytesLeft = bytesMax;
+        while (found.nextOffset() < log.endOffset()) {
+            LogSlice slice =
+                    log.read(found.nextOffset(), bytesLeft, log.endOffset(), false)
+                                    instanceof LogSlice read
+                            ? read
+                            : LogSlice.empty(found.nextOffset());
+            AppendFile file = slice.file();
+            if (file == null || slice.isEmpty()) {
+                return found;
+            }
+            found = search(file, slice, wanted, aborted, found);
+            bytesLeft -= slice.sizeInBytes();
+        }
+        return found;
+    }
+
+    private static Found search(
+            AppendFile file, LogSlice slice, ByteBuffer key, AbortedBatches aborted, Found before)
+            throws IOException {
+        ByteBuffer batches = ByteBuffer.allocate(slice.sizeInBytes());
+        file.read(batches, slice.position());
+        batches.flip();
+        long newest = before.newestOffset();
+        long next = before.nextOffset();
+        var header = new BatchHeader();
+        try (var reader = new BatchReader(RECORD_BYTES_MAX, DECOMPRESSED_BYTES_MAX)) {
+            for (int at = 0; at < batches.limit(); at += header.sizeInBytes()) {
+                header.wrap(batches, at);
+                reader.open(batches, at);
+                boolean isOfUse = !header.isControl() && !aborted.contain(header);
+                while (isOfUse && reader.next()) {
+                    if (reader.offset() >= before.nextOffset() && key.equals(reader.key())) {
+                        newest = reader.offset();
+                    }
+                }
+                next = Math.max(next, header.nextOffset());
+            }
+            return new Found(newest, next);
+        } catch (CorruptBatchException e) {
+            throw new DamagedLogException(
+                    file.path(), slice.position(), next, String.valueOf(e.getMessage()));
+        }
+    }
+}

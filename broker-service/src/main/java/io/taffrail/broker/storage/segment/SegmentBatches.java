@@ -1,0 +1,111 @@
+package io.taffrail.broker.storage.segment;
+
+import io.taffrail.broker.storage.DamagedLogException;
+import io.taffrail.protocol.records.BatchHeader;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/**
+ * Reads the batches of a closed segment one after another, in large pieces, and gives none that is
+ * not as it was written.
+ */
+public final class SegmentBatches {
+
+    private final Segment segment;
+    private final long endPosition;
+    private final BatchHeader header = new BatchHeader();
+    private ByteBuffer buffer;
+
+    /** Where in the file the buffer begins. */
+    private long bufferPosition;
+
+    private int position;
+    private int nextPosition;
+    private long nextOffset;
+
+    /**
+     * @param fromOffset where to begin, with the batch that holds it
+     * @param buffer what is read into, unless a batch needs more
+     */
+    public SegmentBatches(Segment segment, long fromOffset, ByteBuffer buffer) throws IOException {
+        this.segment = segment;
+        this.endPosition = segment.sizeBytes();
+        this.buffer = buffer.clear().limit(0);
+        this.nextOffset = segment.baseOffset();
+        if (fromOffset > segment.baseOffset()) {
+            BatchScanner scanner = segment.scanFrom(fromOffset, endPosition);
+            while (scanner.next() && scanner.header().lastOffset() < fromOffset) {
+                // Walks to the batch that holds the offset.
+            }
+            scanner.throwIfFaulty();
+            bufferPosition = scanner.position();
+            nextOffset = scanner.header().baseOffset();
+        }
+    }
+
+    /** Moves to the next batch; false at the end of the segment. */
+    public boolean next() throws IOException {
+        long at = bufferPosition + nextPosition;
+        if (at >= endPosition) {
+            return false;
+        }
+        position = nextPosition;
+        fetch(BatchHeader.SIZE_BYTES);
+        header.wrap(buffer, position);
+        int sizeBytes = header.sizeInBytes();
+        boolean isNext =
+                header.magic() == BatchHeader.MAGIC
+                        && sizeBytes >= BatchHeader.SIZE_BYTES
+                        && sizeBytes <= endPosition - at
+                        && header.baseOffset() == nextOffset
+                        && header.lastOffsetDelta() >= 0;
+        if (!isNext) {
+            throw damaged(at, "no batch begins there");
+        }
+        fetch(sizeBytes);
+        header.wrap(buffer, position);
+        if (!header.isCrcValid()) {
+            throw damaged(at, "the batch's checksum does not match");
+        }
+        nextPosition = position + sizeBytes;
+        nextOffset = header.nextOffset();
+        return true;
+    }
+
+    /** Brings as many bytes from the position on into the buffer. */
+    private void fetch(int bytes) throws IOException {
+        if (buffer.limit() - position >= bytes) {
+            return;
+        }
+        long at = bufferPosition + position;
+        if (buffer.capacity() < bytes) {
+            buffer = ByteBuffer.allocate(bytes);
+        }
+        buffer.clear().limit((int) Math.min(buffer.capacity(), endPosition - at));
+        segment.file().read(buffer, at);
+        buffer.flip();
+        bufferPosition = at;
+        position = 0;
+        if (buffer.limit() < bytes) {
+            throw damaged(at, "the file ends early");
+        }
+    }
+
+    private DamagedLogException damaged(long at, String what) throws IOException {
+        return new DamagedLogException(segment.file().path(), at, nextOffset, what);
+    }
+
+    /** The current batch's header, with its records behind it. */
+    public BatchHeader header() {
+        return header;
+    }
+
+    /** Holds the whole batch from {@link #position} on, until the next one. */
+    public ByteBuffer buffer() {
+        return buffer;
+    }
+
+    public int position() {
+        return position;
+    }
+}

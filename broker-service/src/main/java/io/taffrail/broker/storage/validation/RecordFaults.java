@@ -1,0 +1,85 @@
+package io.taffrail.broker.storage.validation;
+
+import io.taffrail.broker.storage.RecordCheck;
+import io.taffrail.broker.storage.RecordCheck.Verdict;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.protocol.records.BatchReader;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The records at fault of one batch. All are named, so that a client can send the others again;
+ * only the first are described, because a small packed batch can hold millions.
+ */
+final class RecordFaults {
+
+    private static final int DESCRIBED_MAX = 100;
+    private static final int TOLD_MAX = 3;
+
+    /** A producer that sends the others again learns of the next ones then. */
+    private static final int NAMED_MAX = 100_000;
+
+    private final List<RecordFault> named = new ArrayList<>();
+    private int count;
+    private boolean isOfTime;
+    private boolean isFinal;
+
+    void addKeyless(int index) {
+        isFinal = true;
+        add(index, "has no key, which a compacted topic asks of every record");
+    }
+
+    void addTimestamp(int index, long timestamp, long oldest, long newest) {
+        isOfTime = true;
+        isFinal = true;
+        boolean isDescribed = named.size() < DESCRIBED_MAX;
+        add(
+                index,
+                isDescribed
+                        ? "has the timestamp %d, which is not within %d and %d: see message.timestamp.before.max.ms and message.timestamp.after.max.ms"
+                                .formatted(timestamp, oldest, newest)
+                        : "");
+    }
+
+    /**
+     * @param verdict of the check, which is at fault with the record that the reader is at
+     */
+    void addMisfit(int index, RecordCheck check, Verdict verdict, BatchReader record) {
+        isFinal |= verdict == Verdict.MISFIT;
+        add(index, named.size() < DESCRIBED_MAX ? check.objection(record) : "");
+    }
+
+    /** Whether all of them refer to what is not known here, and may exist by now. */
+    boolean mayPass() {
+        return !isFinal;
+    }
+
+    private void add(int index, String what) {
+        count++;
+        if (named.size() < DESCRIBED_MAX) {
+            named.add(new RecordFault(index, "record " + index + " " + what));
+        } else if (named.size() < NAMED_MAX) {
+            named.add(new RecordFault(index, null));
+        }
+    }
+
+    List<RecordFault> named() {
+        return List.copyOf(named);
+    }
+
+    /** One reason for the batch, which Kafka's clients expect to be the time where that is one. */
+    Rejected rejected() {
+        var message = new StringBuilder();
+        if (count > 1) {
+            message.append(count).append(" records were refused, and the batch with them: ");
+        }
+        for (int i = 0; i < Math.min(TOLD_MAX, named.size()); i++) {
+            message.append(i == 0 ? "" : "; ").append(named.get(i).message());
+        }
+        message.append(count > TOLD_MAX ? "; …" : "");
+        return new Rejected(
+                isOfTime ? Rejection.INVALID_TIMESTAMP : Rejection.INVALID_RECORD,
+                message.toString());
+    }
+}

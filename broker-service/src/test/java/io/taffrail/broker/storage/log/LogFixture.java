@@ -1,0 +1,187 @@
+package io.taffrail.broker.storage.log;
+
+import io.taffrail.broker.storage.BeforeCut;
+import io.taffrail.broker.storage.LogConfig;
+import io.taffrail.broker.storage.journal.SyncTask;
+import io.taffrail.broker.storage.read.Compacted;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
+import io.taffrail.broker.storage.validation.AppendOrigin;
+import io.taffrail.broker.storage.validation.AppendRequest;
+import io.taffrail.broker.storage.validation.AppendResult;
+import io.taffrail.broker.storage.validation.BatchValidator;
+import io.taffrail.kernel.disk.Disk;
+import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.BatchWriter;
+import io.taffrail.protocol.records.Compression;
+import io.taffrail.protocol.records.TransactionMarker;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A log in a directory of its own, and the few things that every test does with one. */
+public final class LogFixture {
+
+    public static final long NOW_MS = 1_700_000_000_000L;
+
+    final Path directory;
+    final List<IOException> failures = new ArrayList<>();
+    public LogConfig config = LogConfig.DEFAULT;
+    public long recoveryPoint;
+    long logStartOffset;
+    public PartitionLog log;
+
+    public LogFixture(Path directory) {
+        this.directory = directory;
+    }
+
+    public PartitionLog open() throws IOException {
+        return open(false);
+    }
+
+    PartitionLog open(boolean isClean) throws IOException {
+        return openOn(Disk.real(), isClean);
+    }
+
+    public PartitionLog openOn(Disk disk, boolean isClean) throws IOException {
+        var start =
+                new LogRecovery.Start(
+                        disk,
+                        directory,
+                        config,
+                        recoveryPoint,
+                        logStartOffset,
+                        Compacted.NEVER,
+                        isClean,
+                        new BeforeCut() {
+                            @Override
+                            public void lowerRecoveryPoint(long offset) {
+                                recoveryPoint = Math.min(recoveryPoint, offset);
+                            }
+
+                            @Override
+                            public void forgetLog() {
+                                // No journal has anything of it.
+                            }
+                        });
+        log = PartitionLog.open(start, new BatchValidator(), (at, cause) -> failures.add(cause));
+        return log;
+    }
+
+    public static ByteBuffer batch(int records) {
+        return batch(records, NOW_MS);
+    }
+
+    static ByteBuffer batch(int records, long timestampMs) {
+        var writer = new BatchWriter(Compression.NONE, 1 << 20);
+        for (int i = 0; i < records; i++) {
+            writer.append(timestampMs + i, new byte[] {1}, new byte[100], List.of());
+        }
+        return writer.build();
+    }
+
+    public static ByteBuffer idempotent(long producerId, int epoch, int sequence, int records) {
+        return build(
+                new BatchWriter(Compression.NONE, 1 << 20)
+                        .producer(producerId, (short) epoch, sequence),
+                records);
+    }
+
+    static ByteBuffer transactional(long producerId, int epoch, int sequence, int records) {
+        return build(
+                new BatchWriter(Compression.NONE, 1 << 20)
+                        .producer(producerId, (short) epoch, sequence)
+                        .transactional(),
+                records);
+    }
+
+    private static ByteBuffer build(BatchWriter writer, int records) {
+        for (int i = 0; i < records; i++) {
+            writer.append(NOW_MS, new byte[] {1}, new byte[20], List.of());
+        }
+        return writer.build();
+    }
+
+    public AppendResult append(ByteBuffer batch) {
+        return append(batch, 0);
+    }
+
+    public AppendResult append(ByteBuffer batch, int leaderEpoch) {
+        return log.append(new AppendRequest(batch, AppendOrigin.CLIENT), leaderEpoch, NOW_MS);
+    }
+
+    /** As a producer sends it whose coordinator knows that the partition is in the transaction. */
+    AppendResult appendConfirmed(ByteBuffer batch) {
+        return log.append(new AppendRequest(batch, AppendOrigin.CONFIRMED_CLIENT), 0, NOW_MS);
+    }
+
+    /** As a coordinator ends a transaction in the first version of them: with the same epoch. */
+    AppendResult mark(long producerId, int epoch, TransactionMarker marker) {
+        return mark(AppendOrigin.MARKER, producerId, epoch, marker);
+    }
+
+    /** In the second version, with the epoch that the producer goes on with. */
+    AppendResult markWithNextEpoch(long producerId, int epoch, TransactionMarker marker) {
+        return mark(AppendOrigin.NEXT_EPOCH_MARKER, producerId, epoch, marker);
+    }
+
+    private AppendResult mark(
+            AppendOrigin origin, long producerId, int epoch, TransactionMarker marker) {
+        ByteBuffer batch = marker.batch(producerId, (short) epoch, NOW_MS);
+        return log.append(new AppendRequest(batch, origin), 0, NOW_MS);
+    }
+
+    public void sync() throws IOException {
+        SyncTask task = log.beginSync();
+        if (task != null) {
+            task.run();
+            log.completeSync(task);
+            recoveryPoint = log.view().syncedOffset();
+        }
+    }
+
+    /** The base offsets of the batches that a read gives. */
+    List<Long> read(long startOffset, int maxBytes, long upToOffset, boolean minOneBatch)
+            throws IOException {
+        var slice = (LogSlice) log.view().read(startOffset, maxBytes, upToOffset, minOneBatch);
+        return baseOffsets(slice);
+    }
+
+    static List<Long> baseOffsets(LogSlice slice) throws IOException {
+        var offsets = new ArrayList<Long>();
+        if (slice.isEmpty()) {
+            return offsets;
+        }
+        var bytes = ByteBuffer.allocate(slice.sizeInBytes());
+        slice.file().read(bytes, slice.position());
+        var header = new BatchHeader();
+        for (int at = 0; at < bytes.limit(); at += header.sizeInBytes()) {
+            header.wrap(bytes, at);
+            offsets.add(header.baseOffset());
+        }
+        return offsets;
+    }
+
+    /** Every batch from the start to the end, read segment by segment. */
+    public List<Long> readAll() throws IOException {
+        var all = new ArrayList<Long>();
+        long offset = log.view().logStartOffset();
+        while (offset < log.view().endOffset()) {
+            List<Long> some = read(offset, Integer.MAX_VALUE, Long.MAX_VALUE, true);
+            all.addAll(some);
+            var slice = (LogSlice) log.view().read(offset, Integer.MAX_VALUE, Long.MAX_VALUE, true);
+            var bytes = ByteBuffer.allocate(slice.sizeInBytes());
+            slice.file().read(bytes, slice.position());
+            var header = new BatchHeader();
+            for (int at = 0; at < bytes.limit(); at += header.sizeInBytes()) {
+                offset = header.wrap(bytes, at).nextOffset();
+            }
+        }
+        return all;
+    }
+
+    Path file(String name) {
+        return directory.resolve(name);
+    }
+}

@@ -1,0 +1,284 @@
+package io.taffrail.broker.storage.log;
+
+import static io.taffrail.broker.storage.log.LogFixture.NOW_MS;
+import static io.taffrail.broker.storage.log.LogFixture.batch;
+import static io.taffrail.broker.storage.log.LogFixture.idempotent;
+import static io.taffrail.broker.storage.log.LogFixture.transactional;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.taffrail.broker.storage.WatchedDisk;
+import io.taffrail.broker.storage.producer.ActiveProducer;
+import io.taffrail.broker.storage.validation.AppendOrigin;
+import io.taffrail.broker.storage.validation.AppendRequest;
+import io.taffrail.broker.storage.validation.AppendResult;
+import io.taffrail.broker.storage.validation.AppendResult.Appended;
+import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.protocol.records.TransactionMarker;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a log makes of the batches and markers of transactions. */
+class TransactionTest {
+
+    private static final TransactionMarker COMMIT = new TransactionMarker(true, 3);
+    private static final TransactionMarker ABORT = new TransactionMarker(false, 3);
+    private static final int P = 7;
+
+    @TempDir Path directory;
+    private LogFixture at;
+
+    @BeforeEach
+    void openLog() throws IOException {
+        at = new LogFixture(directory.resolve("orders-0"));
+        at.open();
+    }
+
+    private static Rejection reasonOf(AppendResult result) {
+        return ((Refused) result).rejected().reason();
+    }
+
+    private static boolean isUnconfirmed(AppendResult result) {
+        return result instanceof Refused refused && refused.isUnconfirmed();
+    }
+
+    private long openSince() {
+        return at.log.view().firstOpenTransactionOffset();
+    }
+
+    private ActiveProducer producer() {
+        return at.log.activeProducers().getFirst();
+    }
+
+    @Test
+    void theFirstBatchOfATransactionHasToBeConfirmedAndTheOthersNot() {
+        at.append(batch(2));
+
+        assertThat(isUnconfirmed(at.append(transactional(P, 0, 0, 1)))).isTrue();
+        assertThat(at.log.view().endOffset()).isEqualTo(2);
+        assertThat(at.appendConfirmed(transactional(P, 0, 0, 1)))
+                .isEqualTo(new Appended(2, 2, -1, 0, false));
+        assertThat(at.append(transactional(P, 0, 1, 2)))
+                .isEqualTo(new Appended(3, 4, -1, 0, false));
+        assertThat(openSince()).isEqualTo(2);
+        assertThat(at.log.view().openTransactionSinceMs()).isEqualTo(NOW_MS);
+    }
+
+    @Test
+    void whatComesInTheSameTurnWaitsBehindTheUnconfirmedBatch() {
+        at.appendConfirmed(transactional(P, 0, 0, 1));
+        at.markWithNextEpoch(P, 1, COMMIT);
+
+        AppendResult[] results =
+                at.log.appendAll(
+                        List.of(
+                                new AppendRequest(transactional(P, 1, 0, 1), AppendOrigin.CLIENT),
+                                new AppendRequest(batch(1), AppendOrigin.CLIENT),
+                                new AppendRequest(transactional(P, 1, 1, 1), AppendOrigin.CLIENT)),
+                        0,
+                        NOW_MS);
+
+        assertThat(isUnconfirmed(results[0])).isTrue();
+        assertThat(results[1]).isEqualTo(new Appended(2, 2, -1, 0, false));
+        assertThat(isUnconfirmed(results[2])).isTrue();
+    }
+
+    @Test
+    void aBatchThatIsToBeConfirmedStaysAsItCame() {
+        at.log.configure(at.config.change().isLogAppendTime(true).done());
+        ByteBuffer first = transactional(P, 0, 0, 1);
+
+        assertThat(isUnconfirmed(at.append(first))).isTrue();
+        assertThat(at.appendConfirmed(first)).isEqualTo(new Appended(0, 0, NOW_MS, 0, false));
+    }
+
+    @Test
+    void aDuplicateNeedsNoConfirmation() {
+        at.appendConfirmed(transactional(P, 0, 0, 2));
+        at.mark(P, 0, COMMIT);
+
+        assertThat(at.append(transactional(P, 0, 0, 2))).isEqualTo(new Appended(0, 1, -1, 0, true));
+        assertThat(isUnconfirmed(at.append(transactional(P, 0, 2, 1)))).isTrue();
+    }
+
+    @Test
+    void aBatchOutsideOfTheOpenTransactionIsRefused() {
+        at.appendConfirmed(transactional(P, 0, 0, 1));
+
+        assertThat(reasonOf(at.append(idempotent(P, 0, 1, 1))))
+                .isEqualTo(Rejection.INVALID_TXN_STATE);
+        at.mark(P, 0, COMMIT);
+        assertThat(at.append(idempotent(P, 0, 1, 1))).isInstanceOf(Appended.class);
+    }
+
+    @Test
+    void readersWaitForTheEndOfATransactionUntilThatIsReplicated() {
+        at.appendConfirmed(transactional(P, 0, 0, 1));
+        at.appendConfirmed(transactional(8, 0, 0, 1));
+        at.mark(P, 0, COMMIT);
+        at.log.replicatedUpTo(2);
+        assertThat(openSince()).isZero();
+        at.log.replicatedUpTo(3);
+        assertThat(openSince()).isEqualTo(1);
+        at.mark(8, 0, ABORT);
+        at.log.replicatedUpTo(4);
+        assertThat(openSince()).isEqualTo(-1);
+    }
+
+    @Test
+    void aMarkerWithAnOlderEpochOrCoordinatorIsRefused() {
+        at.appendConfirmed(transactional(P, 4, 0, 1));
+        assertThat(reasonOf(at.mark(P, 3, ABORT))).isEqualTo(Rejection.INVALID_PRODUCER_EPOCH);
+        assertThat(reasonOf(at.markWithNextEpoch(P, 3, ABORT)))
+                .isEqualTo(Rejection.INVALID_PRODUCER_EPOCH);
+        assertThat(at.mark(P, 4, COMMIT)).isEqualTo(new Appended(1, 1, -1, 0, false));
+        assertThat(producer().coordinatorEpoch()).isEqualTo(3);
+
+        assertThat(reasonOf(at.mark(P, 4, new TransactionMarker(true, 2))))
+                .isEqualTo(Rejection.TRANSACTION_COORDINATOR_FENCED);
+    }
+
+    @Test
+    void aLateDuplicateOfAMarkerDoesNotEndTheNextTransaction() {
+        at.appendConfirmed(transactional(P, 0, 0, 1));
+        at.markWithNextEpoch(P, 1, ABORT);
+
+        var duplicate = new Appended(Appended.FORGOTTEN, 1, -1, 0, true);
+        assertThat(at.markWithNextEpoch(P, 1, ABORT)).isEqualTo(duplicate);
+        assertThat(at.markWithNextEpoch(P, 0, ABORT)).isEqualTo(duplicate);
+        at.appendConfirmed(transactional(P, 1, 0, 1));
+        assertThat(at.markWithNextEpoch(P, 1, ABORT))
+                .as("replicated when all before it is")
+                .isEqualTo(new Appended(Appended.FORGOTTEN, 2, -1, 0, true));
+        assertThat(producer().txnFirstOffset()).isEqualTo(2);
+        at.markWithNextEpoch(P, 2, COMMIT);
+        assertThat(producer().txnFirstOffset()).isEqualTo(-1);
+    }
+
+    @Test
+    void anEpochThatAMarkerHasBegunStartsWithTheFirstSequence() {
+        at.appendConfirmed(transactional(P, 0, 0, 1));
+        at.markWithNextEpoch(P, 1, COMMIT);
+
+        assertThat(reasonOf(at.appendConfirmed(transactional(P, 1, 5, 1))))
+                .isEqualTo(Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER);
+        assertThat(reasonOf(at.appendConfirmed(transactional(P, 0, 1, 1))))
+                .isEqualTo(Rejection.INVALID_PRODUCER_EPOCH);
+    }
+
+    @Test
+    void aProducerWithANewEpochForEachTransactionCannotBeginInTheMiddle() {
+        var request = new AppendRequest(transactional(P, 0, 3, 1), AppendOrigin.NEXT_EPOCH_CLIENT);
+        assertThat(reasonOf(at.log.append(request, 0, NOW_MS)))
+                .isEqualTo(Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER);
+        assertThat(isUnconfirmed(at.append(transactional(P, 0, 3, 1))))
+                .as("its state may have expired")
+                .isTrue();
+    }
+
+    @Test
+    void aMarkerIsTakenWhereNoBatchOfAClientWouldFit() {
+        at.log.configure(at.config.change().maxMessageBytes(10).done());
+        assertThat(at.mark(P, 0, COMMIT)).isEqualTo(new Appended(0, 0, -1, 0, false));
+    }
+
+    @Test
+    void openTransactionsOutliveACleanStopAndACrash() throws IOException {
+        at.appendConfirmed(transactional(P, 0, 0, 1));
+        at.mark(P, 0, COMMIT);
+        at.appendConfirmed(transactional(P, 0, 1, 1));
+        at.sync();
+
+        at.log.closeFiles();
+        at.open();
+        assertThat(openSince()).isEqualTo(2);
+        assertThat(producer().coordinatorEpoch()).isEqualTo(3);
+
+        at.log.close();
+        at.recoveryPoint = at.log.view().endOffset();
+        at.open(true);
+        assertThat(openSince()).isEqualTo(2);
+        assertThat(producer().coordinatorEpoch()).isEqualTo(3);
+    }
+
+    @Test
+    void onlyASnapshotWithMarkersIsOneThatOlderBuildsDoNotRead() throws IOException {
+        at.append(idempotent(P, 0, 0, 1));
+        at.log.close();
+        assertThat(versionOf("00000000000000000001.snapshot")).isEqualTo(1);
+        at.open(true);
+        at.appendConfirmed(transactional(P, 0, 1, 1));
+        at.mark(P, 0, COMMIT);
+        at.log.close();
+        assertThat(versionOf("00000000000000000003.snapshot")).isEqualTo(2);
+    }
+
+    private int versionOf(String snapshot) throws IOException {
+        return ByteBuffer.wrap(Files.readAllBytes(at.file(snapshot))).getShort();
+    }
+
+    @Test
+    void retentionMayTakeTheBeginningOfAnOpenTransaction() throws IOException {
+        at.log.configure(at.config.change().segmentBytes(300).retentionBytes(300).done());
+        at.appendConfirmed(transactional(P, 0, 0, 1));
+        for (int i = 0; i < 10; i++) {
+            at.append(batch(1));
+        }
+        at.sync();
+        at.log.maintain(11, Long.MAX_VALUE, NOW_MS);
+        long start = at.log.view().logStartOffset();
+        assertThat(start).isPositive();
+        assertThat(openSince()).isZero();
+
+        at.log.closeFiles();
+        at.logStartOffset = start;
+        at.open();
+        assertThat(openSince()).isZero();
+        at.appendConfirmed(transactional(P, 0, 1, 1));
+        at.mark(P, 0, ABORT);
+        at.log.replicatedUpTo(Long.MAX_VALUE);
+        assertThat(CommittedRecords.from(at.log.view(), start, 1 << 20))
+                .startsWith(start)
+                .doesNotContain(11L);
+    }
+
+    @Test
+    void aTransactionIsNotAbortedWhileTheDiskIsFull() throws IOException {
+        var disk = new WatchedDisk();
+        at.openOn(disk, false);
+        at.appendConfirmed(transactional(P, 0, 0, 1));
+        disk.fillUp();
+        assertThat(reasonOf(at.mark(P, 0, ABORT))).isEqualTo(Rejection.KAFKA_STORAGE_ERROR);
+        disk.makeRoom();
+        at.mark(P, 0, ABORT);
+
+        // Now the index has space, and the log has none.
+        at.appendConfirmed(transactional(P, 0, 1, 1));
+        disk.fillUp();
+        assertThat(reasonOf(at.mark(P, 0, ABORT))).isEqualTo(Rejection.KAFKA_STORAGE_ERROR);
+        assertThat(openSince()).isZero();
+        disk.makeRoom();
+        at.mark(P, 0, COMMIT);
+        at.log.replicatedUpTo(Long.MAX_VALUE);
+        assertThat(CommittedRecords.from(at.log.view(), 0, 1 << 20)).containsExactly(2L);
+    }
+
+    @Test
+    void aCutThroughTheMarkerOpensTheTransactionAgain() throws IOException {
+        at.appendConfirmed(transactional(P, 0, 0, 1));
+        at.append(batch(1));
+        at.mark(P, 0, ABORT);
+        at.log.replicatedUpTo(3);
+
+        at.log.truncateTo(2, NOW_MS);
+        assertThat(openSince()).isZero();
+        at.log.truncateTo(0, NOW_MS);
+        assertThat(openSince()).isEqualTo(-1);
+    }
+}
