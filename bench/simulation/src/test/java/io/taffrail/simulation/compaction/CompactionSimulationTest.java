@@ -38,17 +38,17 @@ class CompactionSimulationTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "the journal remembers what was compacted, storage.Journal, forget",
-        "what a crash interrupts is not finished, storage.SegmentReplacement, finish",
+        "the journal remembers what was compacted, storage.journal.Journal, forget",
+        "what a crash interrupts is not finished, storage.log.SegmentReplacement, finish",
         "tombstones go at once, storage.compact.KeptRecords, saturatedSum",
         "producers are forgotten with their records, storage.compact.KeptRecords, isLastOfProducer",
         "offsets are left out, storage.compact.KeptRecords, leaveGap",
-        "a cut log still counts as compacted, storage.DirectoryCheckpoints, beforeCut",
-        "a new segment lacks its last bytes, storage.NewSegment, flush",
+        "a cut log still counts as compacted, storage.directory.DirectoryCheckpoints, beforeCut",
+        "a new segment lacks its last bytes, storage.compact.NewSegment, flush",
         "records of other keys go too, storage.compact.KeyOffsets, put",
-        "aborted records win keys, storage.AbortedBatches, lookAhead",
-        "an index of aborted transactions is lost with the power, storage.ProducerRecovery, add",
-        "what is not replicated counts as ended, storage.OpenTransactions, awaitReplication",
+        "aborted records win keys, storage.read.AbortedBatches, lookAhead",
+        "an index of aborted transactions is lost with the power, storage.log.ProducerRecovery, add",
+        "what is not replicated counts as ended, storage.producer.OpenTransactions, awaitReplication",
     })
     void aPlantedBugIsFound(String what, String className, String methodName) throws Exception {
         var mutant = new MutantLoader("broker." + className, methodName, Behaviour.NOTHING);

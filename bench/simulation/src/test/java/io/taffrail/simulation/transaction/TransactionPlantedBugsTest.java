@@ -39,10 +39,10 @@ class TransactionPlantedBugsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "a late marker ends the next transaction, storage.ProducerStates, checkMarker, FIRST_CONSTANT",
-        "an end counts before it is replicated, storage.OpenTransactions, awaitReplication, NOTHING",
-        "a start is not confirmed, storage.ProducerCheck, unconfirmed, NOTHING",
-        "an open transaction holds nothing back, storage.OpenTransactions, begin, NOTHING",
+        "a late marker ends the next transaction, storage.producer.ProducerStates, checkMarker, FIRST_CONSTANT",
+        "an end counts before it is replicated, storage.producer.OpenTransactions, awaitReplication, NOTHING",
+        "a start is not confirmed, storage.log.ProducerCheck, unconfirmed, NOTHING",
+        "an open transaction holds nothing back, storage.producer.OpenTransactions, begin, NOTHING",
     })
     void isFoundInBrokers(String what, String className, String method, Behaviour behaviour)
             throws Exception {
