@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class BrokerCountersHandler implements ApiHandler {
 
     private static final long DISKS_AGE_NS = 5_000_000_000L;
-    private static final long NOT_OPEN = -1;
+    private static final long NOT_LED = -1;
 
     private final Partitions partitions;
     private final Supplier<CompletableFuture<List<DirectoryUse>>> directories;
@@ -131,7 +131,7 @@ final class BrokerCountersHandler implements ApiHandler {
         Map<String, Long> sizes = new HashMap<>();
         for (Partition partition : partitions.all()) {
             long sizeBytes = sizeOfLed(partition);
-            if (sizeBytes != NOT_OPEN) {
+            if (sizeBytes != NOT_LED) {
                 sizes.merge(partition.id().topic(), sizeBytes, Long::sum);
             }
         }
@@ -156,10 +156,10 @@ final class BrokerCountersHandler implements ApiHandler {
         return topics;
     }
 
-    /** An empty log has a size, and one that is not open here has none that is known. */
-    private static long sizeOfLed(Partition partition) {
+    private long sizeOfLed(Partition partition) {
         PartitionView view = partition.view();
-        return view == null || !view.isLeader() ? NOT_OPEN : view.log().sizeInBytes();
+        boolean leads = view == null ? partitions.leads(partition.id()) : view.isLeader();
+        return leads ? partition.sizeBytes() : NOT_LED;
     }
 
     private CompletableFuture<List<Replica>> replicas(@Nullable String topic) {

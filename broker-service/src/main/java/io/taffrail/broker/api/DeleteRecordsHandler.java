@@ -23,8 +23,9 @@ import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTo
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * DeleteRecords 0–2 (KIP-107): moves the start of logs forward. Coordinators read their topics from
- * the start, so clients cannot shorten those.
+ * DeleteRecords 0–2 (KIP-107): moves the start of logs forward, and responds when the in-sync
+ * replicas have it on disk. Coordinators read their topics from the start, so clients cannot
+ * shorten those.
  */
 final class DeleteRecordsHandler implements ApiHandler {
 
@@ -58,7 +59,7 @@ final class DeleteRecordsHandler implements ApiHandler {
                                 .setPartitionIndex(asked.partitionIndex())
                                 .setLowWatermark(UNKNOWN);
                 answered.partitions().add(answer);
-                answers.add(delete(answer, topic.name(), asked));
+                answers.add(delete(answer, topic.name(), asked, request.timeoutMs()));
             }
         }
         CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
@@ -66,7 +67,10 @@ final class DeleteRecordsHandler implements ApiHandler {
     }
 
     private CompletableFuture<?> delete(
-            DeleteRecordsPartitionResult answer, String topic, DeleteRecordsPartition asked) {
+            DeleteRecordsPartitionResult answer,
+            String topic,
+            DeleteRecordsPartition asked,
+            int timeoutMs) {
         Partition partition = partitions.find(topic, asked.partitionIndex());
         if (partition == null) {
             answer.setErrorCode(ErrorTable.code(partitions.absence(topic, asked.partitionIndex())));
@@ -78,7 +82,7 @@ final class DeleteRecordsHandler implements ApiHandler {
             return CompletableFuture.completedFuture(null);
         }
         return partition
-                .deleteRecordsBefore(asked.offset())
+                .deleteRecordsBefore(asked.offset(), timeoutMs)
                 .thenAccept(outcome -> {
                     switch (outcome) {
                         case RecordsDeleted.Done done ->

@@ -179,17 +179,28 @@ final class Fetching {
                     data.errorCode() != Errors.NONE.code()
                             || data.divergingEpoch().epoch() >= 0
                             || data.preferredReadReplica() >= 0
+                            || lacksStart(position, data)
                             || isForItsReaders(partition, position, data);
             outcome.data.put(position, data);
             // A partition whose log is being opened knows nothing yet, and one that found no room
             // in the answer may have something all the same.
             boolean isKnown = partition != null && data.highWatermark() >= 0 && minOneBatch;
-            if (isKnown && !position.isNews(data)) {
+            if (isKnown && !isNews(position, data)) {
                 session.rest(position);
             }
         }
         outcome.mustAnswer |= outcome.bytes >= request.minBytes();
         return outcome;
+    }
+
+    /** A follower is sent the log start offset until it reports it: it may drop a response. */
+    private boolean isNews(Position position, PartitionData data) {
+        return position.isNews(data) || lacksStart(position, data);
+    }
+
+    private boolean lacksStart(Position position, PartitionData data) {
+        return reader.isReplica()
+                && reader.replicaRead(position.asked).lacksStart(data.logStartOffset());
     }
 
     /** Asked at each look, since rights are withdrawn while a fetch waits. */
@@ -307,7 +318,7 @@ final class Fetching {
         synchronized (session) {
             outcome.data.forEach((position, data) -> {
                 count(position, data);
-                boolean isNews = position.isNews(data);
+                boolean isNews = isNews(position, data);
                 position.tell(data);
                 if (isNews || !incremental) {
                     add(response, position.key, data);

@@ -48,7 +48,8 @@ record Reader(
                 nodeEpoch,
                 asked.currentLeaderEpoch(),
                 asked.lastFetchedEpoch(),
-                asked.fetchOffset());
+                asked.fetchOffset(),
+                asked.logStartOffset());
     }
 
     /** The offset from which on nothing is shown to this consumer. */

@@ -46,6 +46,7 @@ record BrokerReading(List<Replica> partitions, int topics, long takenMs) {
             int needed,
             boolean isReassigning,
             boolean isOffline,
+            long sizeBytes,
             @Nullable PartitionView view,
             @Nullable ReplicaLag lag,
             @Nullable CompactionStanding compaction,
@@ -65,11 +66,6 @@ record BrokerReading(List<Replica> partitions, int topics, long takenMs) {
 
         boolean isCompactionDue() {
             return compaction != null && compaction.dirtyRatio() > dirtyRatioMin;
-        }
-
-        /** Bytes of its log; 0 while that has not been opened. */
-        long sizeBytes() {
-            return view == null ? 0 : view.log().sizeInBytes();
         }
     }
 
@@ -115,7 +111,7 @@ record BrokerReading(List<Replica> partitions, int topics, long takenMs) {
         if (now == null) {
             // Deleted meanwhile, or not said by this image yet.
             return new Replica(
-                    id.topic(), number, false, 0, 0, 0, false, isOffline, view, null, null, 0);
+                    id.topic(), number, false, 0, 0, 0, false, isOffline, 0, view, null, null, 0);
         }
         return new Replica(
                 id.topic(),
@@ -126,6 +122,7 @@ record BrokerReading(List<Replica> partitions, int topics, long takenMs) {
                 Math.min(bounds.minInSyncReplicas(), now.replicas().size()),
                 now.isReassigning(),
                 isOffline,
+                partition.sizeBytes(),
                 view,
                 partition.replicaLag(),
                 partition.compaction(),

@@ -83,15 +83,9 @@ final class BrokerSeries {
     }
 
     private static void logs(Exposition to, BrokerReading reading, Detail detail) {
-        Gauge sizes =
-                to.gauge(
-                        "taffrail_log_size_bytes",
-                        "Bytes of the logs that are open on this broker");
+        Gauge sizes = to.gauge("taffrail_log_size_bytes", "Bytes of the logs on this broker");
         Map<String, Long> ofTopics = new TreeMap<>();
         for (Replica replica : reading.partitions()) {
-            if (replica.view() == null) {
-                continue;
-            }
             if (detail == Detail.PARTITIONS) {
                 sizes.is(
                         replica.sizeBytes(),

@@ -209,8 +209,8 @@ final class KafkaNames {
         for (Replica replica : reading.partitions()) {
             String[] labels = {"topic", replica.topic(), "partition", replica.partition()};
             PartitionView view = replica.view();
+            sizes.is(replica.sizeBytes(), labels);
             if (view != null) {
-                sizes.is(replica.sizeBytes(), labels);
                 starts.is(view.log().logStartOffset(), labels);
                 ends.is(view.log().endOffset(), labels);
             }

@@ -91,7 +91,9 @@ final class FollowerAppends {
     }
 
     private static boolean isDurable(PartitionLog log, long endOffset) {
-        return !log.config().isSyncedBeforeAck() || log.view().syncedOffset() >= endOffset;
+        LogView view = log.view();
+        return (!log.config().isSyncedBeforeAck() || view.syncedOffset() >= endOffset)
+                && log.syncedStartOffset() == view.logStartOffset();
     }
 
     private static ReplicaPosition position(PartitionLog log) {

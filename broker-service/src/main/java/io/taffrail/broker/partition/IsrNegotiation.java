@@ -30,7 +30,7 @@ final class IsrNegotiation {
     private volatile int leaderEpoch = -1;
 
     /**
-     * @param onAdvanced told when a decision moved the high watermark of that leadership
+     * @param onAdvanced called when requests that wait in that leadership may be complete
      */
     IsrNegotiation(
             PartitionId id, PartitionPorts ports, Loop loop, Consumer<LeaderState> onAdvanced) {
@@ -51,8 +51,14 @@ final class IsrNegotiation {
     }
 
     /** A follower of that registration has everything before the offset on its disk. */
-    void onFollowerFetch(LeaderState state, int replicaId, long nodeEpoch, long fetchOffset) {
-        if (state.onFollowerFetch(replicaId, nodeEpoch, fetchOffset, ports.stopwatchMs())) {
+    void onFollowerFetch(LeaderState state, ReplicaRead read) {
+        int replicaId = read.replicaId();
+        if (state.onFollowerFetch(
+                replicaId,
+                read.nodeEpoch(),
+                read.fetchOffset(),
+                read.logStartOffset(),
+                ports.stopwatchMs())) {
             onAdvanced.accept(state);
         }
         if (!state.isr().contains(replicaId)) {
@@ -95,7 +101,8 @@ final class IsrNegotiation {
                         yield true;
                     }
                 };
-        if (isOver && state.onProposalRefused(proposal, ports.stopwatchMs(), PAUSE_MS)) {
+        if (isOver) {
+            state.onProposalRefused(proposal, ports.stopwatchMs(), PAUSE_MS);
             onAdvanced.accept(state);
         }
     }

@@ -1,6 +1,8 @@
 package io.taffrail.broker.partition;
 
+import io.taffrail.broker.partition.LeaderAccess.Granted;
 import io.taffrail.broker.partition.LeaderAccess.Impaired;
+import io.taffrail.broker.partition.LeaderAccess.NotLeading;
 import io.taffrail.broker.partition.Role.Leader;
 import io.taffrail.broker.replication.LeaderState;
 import io.taffrail.broker.replication.LeaderState.FollowerLag;
@@ -24,6 +26,7 @@ final class Leadership implements LeaderAppends.Lead {
     private final Owner owner;
     private final LeaderDoubt doubt;
     private final LeaderAppends appends;
+    private final PendingDeletions deletions;
     private final IsrNegotiation isr;
 
     /** The partition, which knows its role and has the log. */
@@ -52,12 +55,28 @@ final class Leadership implements LeaderAppends.Lead {
         this.owner = owner;
         this.doubt = new LeaderDoubt(id, ports, loop);
         this.appends = new LeaderAppends(id, ports, traffic, loop, this);
+        this.deletions = new PendingDeletions(id, loop);
         this.isr = new IsrNegotiation(id, ports, loop, this::onAdvanced);
     }
 
     /** Any thread. */
     void append(PendingAppend append) {
         appends.add(append);
+    }
+
+    /** Moves the log start offset, and completes {@code done} when that is replicated. */
+    void deleteRecordsBefore(long offset, long timeoutMs, CompletableFuture<RecordsDeleted> done) {
+        switch (access()) {
+            case Granted(LeaderState state, PartitionLog log) -> {
+                if (deletions.begin(state, log, offset, timeoutMs, done)) {
+                    state.requireStart(log.view().logStartOffset(), ports.stopwatchMs());
+                    onAdvanced(state);
+                    flush.onAppended(log);
+                }
+            }
+            case NotLeading(Rejected refusal) -> done.complete(new RecordsDeleted.Not(refusal));
+            case Impaired(Rejected refusal) -> done.complete(new RecordsDeleted.Not(refusal));
+        }
     }
 
     @Override
@@ -91,22 +110,37 @@ final class Leadership implements LeaderAppends.Lead {
         Rejected cannot = doubt.refusal();
         if (cannot == null) {
             appends.acknowledge(state.highWatermark(), log.durableOffset());
+            deletions.acknowledge(state, log);
         } else {
-            appends.failAll(cannot);
+            failAll(cannot);
         }
+    }
+
+    /** A deletion can complete although the high watermark has not moved. */
+    private void checkDeletions(LeaderState state) {
+        if (!deletions.isEmpty()) {
+            onAdvanced(state);
+        }
+    }
+
+    private void failAll(Rejected reason) {
+        appends.failAll(reason);
+        deletions.failAll(reason);
     }
 
     /** Other replicas or settings in the same epoch. */
     void onChanged(LeaderState state, PartitionImage image, int minInSyncReplicas) {
         isr.onChanged(state, image, minInSyncReplicas);
+        checkDeletions(state);
     }
 
     /** A follower has everything before the offset on its disk. */
-    void onFollowerFetch(LeaderState state, int replicaId, long nodeEpoch, long fetchOffset) {
+    void onFollowerFetch(LeaderState state, ReplicaRead read) {
         if (doubt.isCutOff()) {
             checkDoubt();
         }
-        isr.onFollowerFetch(state, replicaId, nodeEpoch, fetchOffset);
+        isr.onFollowerFetch(state, read);
+        checkDeletions(state);
     }
 
     /** Looks whether another is likely to lead by now, and tells clients who wait. */
@@ -114,7 +148,7 @@ final class Leadership implements LeaderAppends.Lead {
         if (doubt.look(owner.role())) {
             Rejected cannot = doubt.refusal();
             if (cannot != null) {
-                appends.failAll(cannot);
+                failAll(cannot);
             }
             owner.publish();
         }
@@ -139,12 +173,17 @@ final class Leadership implements LeaderAppends.Lead {
 
     /** The partition has another role now. */
     void onRole() {
+        PartitionLog log = owner.log();
+        if (log != null && owner.role() instanceof Leader leader) {
+            // An earlier leader may have acknowledged it.
+            leader.state().requireStart(log.view().logStartOffset(), ports.stopwatchMs());
+        }
         doubt.look(owner.role());
     }
 
     /** What was begun in the epoch that ends is answered with the reason. */
     void end(Rejected reason) {
-        appends.failAll(reason);
+        failAll(reason);
         isr.end();
     }
 }

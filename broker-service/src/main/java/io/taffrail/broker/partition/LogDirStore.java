@@ -38,6 +38,9 @@ public final class LogDirStore implements LogStore {
     private final Map<Loop, BatchValidator> validators = new ConcurrentHashMap<>();
     private final RecoverySummary recovered = new RecoverySummary();
 
+    /** A log that is not open does not change, so its files are measured once. */
+    private final Map<PartitionId, Long> closedSizes = new ConcurrentHashMap<>();
+
     /** Logs that are deleted when the sync has ended that holds their files. */
     private final Map<PartitionName, PartitionLog> leaving = new ConcurrentHashMap<>();
 
@@ -103,6 +106,25 @@ public final class LogDirStore implements LogStore {
     }
 
     @Override
+    public long closedSizeBytes(PartitionId id) {
+        Long known = closedSizes.computeIfAbsent(id, this::measure);
+        return known == null ? 0 : known;
+    }
+
+    private @Nullable Long measure(PartitionId id) {
+        var name = new PartitionName(id.topic(), id.partition());
+        LogDirectory holder = dirs.holderOf(name);
+        try {
+            return holder != null && id.topicId().equals(holder.topicId(name))
+                    ? holder.closedSizeBytes(name)
+                    : null;
+        } catch (IOException e) {
+            LOG.debug("cannot read the size of {}", id, e);
+            return null;
+        }
+    }
+
+    @Override
     public long checkpointedHighWatermark(PartitionId id) {
         var name = new PartitionName(id.topic(), id.partition());
         LogDirectory holder = dirs.holderOf(name);
@@ -120,6 +142,7 @@ public final class LogDirStore implements LogStore {
 
     @Override
     public void close(PartitionId id) {
+        closedSizes.remove(id);
         var name = new PartitionName(id.topic(), id.partition());
         LogDirectory holder = dirs.holderOf(name);
         if (holder == null) {
@@ -134,6 +157,7 @@ public final class LogDirStore implements LogStore {
 
     @Override
     public void delete(PartitionId id, @Nullable PartitionLog open, Loop loop) {
+        closedSizes.remove(id);
         var name = new PartitionName(id.topic(), id.partition());
         PartitionLog inUse = open == null ? leaving.get(name) : open;
         if (inUse != null && inUse.isSyncing()) {
@@ -248,7 +272,8 @@ public final class LogDirStore implements LogStore {
             Map<PartitionName, PartitionLog> open = directory.openLogs();
             for (PartitionId id : partitionsOf(directory)) {
                 PartitionLog log = open.get(new PartitionName(id.topic(), id.partition()));
-                logs.add(new LogSize(id, log == null ? 0 : log.view().sizeInBytes()));
+                long sizeBytes = log == null ? closedSizeBytes(id) : log.view().sizeInBytes();
+                logs.add(new LogSize(id, sizeBytes));
             }
             uses.add(
                     new DirectoryUse(

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides when a log is synced. With {@code flush.messages} 1, at once, for acknowledgements wait
  * for it; otherwise when that many records are unsynced, or when the oldest of them has been for
- * {@code flush.ms}, whichever comes first. {@link Partition#maintain} syncs what is left.
+ * {@code flush.ms}, whichever comes first. A new log start offset is always synced at once. {@link
+ * Partition#maintain} syncs what is left.
  *
  * <p>On the partition's loop.
  */
@@ -29,12 +30,13 @@ final class LogFlush {
         this.onSynced = onSynced;
     }
 
-    /** To be called when the log has grown. */
+    /** To be called when the log has grown or its start offset has moved. */
     void onAppended(PartitionLog log) {
         LogView view = log.view();
         LogConfig config = log.config();
         long unsynced = view.endOffset() - view.syncedOffset();
-        if (unsynced >= config.flushMessages()) {
+        if (unsynced >= config.flushMessages()
+                || log.syncedStartOffset() != view.logStartOffset()) {
             now(log);
         } else if (unsynced > 0 && config.flushMs() < Long.MAX_VALUE && timer == null) {
             timer = loop.schedule(config.flushMs(), () -> now(log));

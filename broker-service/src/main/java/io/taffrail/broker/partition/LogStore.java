@@ -28,6 +28,11 @@ public interface LogStore {
      */
     boolean hasTooMuch(PartitionId id, LogConfig config, long nowMs) throws IOException;
 
+    /** The size of a log that is not open; 0 when there is none or it is unreadable. Any thread. */
+    default long closedSizeBytes(PartitionId id) {
+        return 0;
+    }
+
     /** The high watermark that the last checkpoint of the partition's directory names, or 0. */
     long checkpointedHighWatermark(PartitionId id);
 

@@ -100,6 +100,12 @@ public final class Partition {
         return published.view();
     }
 
+    /** The size of its log, which is not opened for this; safe on any thread. */
+    public long sizeBytes() {
+        PartitionView view = published.view();
+        return view == null ? ports.store().closedSizeBytes(id) : view.log().sizeInBytes();
+    }
+
     /** What went in and out of the topic's partitions here; safe on any thread. */
     public TopicTraffic traffic() {
         return traffic;
@@ -283,12 +289,11 @@ public final class Partition {
      * A follower has everything before the offset on its disk. Any thread.
      *
      * @param leaderEpoch the epoch in which its log was found to agree with ours
-     * @param nodeEpoch the follower's registration
      */
-    public void onFollowerFetch(int leaderEpoch, int replicaId, long nodeEpoch, long fetchOffset) {
+    public void onFollowerFetch(int leaderEpoch, ReplicaRead read) {
         loop.execute(() -> {
             if (role instanceof Leader leader && leader.state().leaderEpoch() == leaderEpoch) {
-                leading.onFollowerFetch(leader.state(), replicaId, nodeEpoch, fetchOffset);
+                leading.onFollowerFetch(leader.state(), read);
             }
         });
     }
@@ -327,19 +332,20 @@ public final class Partition {
         published.wakeAll();
     }
 
+    /** As {@link #deleteRecordsBefore(long, long)}, with the default timeout of Kafka's clients. */
+    public CompletableFuture<RecordsDeleted> deleteRecordsBefore(long offset) {
+        return deleteRecordsBefore(offset, PendingDeletions.DEFAULT_TIMEOUT_MS);
+    }
+
     /**
-     * Hides records before the offset, as DeleteRecords asks. Completes on the loop with the new
-     * start of the log.
+     * Hides records before the offset, as DeleteRecords asks. Completes on the loop when all in-sync
+     * replicas have the new log start offset on disk.
      *
      * @param offset at most the high watermark, or -1 for just that
      */
-    public CompletableFuture<RecordsDeleted> deleteRecordsBefore(long offset) {
+    public CompletableFuture<RecordsDeleted> deleteRecordsBefore(long offset, long timeoutMs) {
         var deleting = new CompletableFuture<RecordsDeleted>();
-        loop.execute(() -> {
-            RecordsDeleted deleted = RecordsDeleted.before(id, leading.access(), offset);
-            publish();
-            deleting.complete(deleted);
-        });
+        loop.execute(() -> leading.deleteRecordsBefore(offset, timeoutMs, deleting));
         return deleting;
     }
 

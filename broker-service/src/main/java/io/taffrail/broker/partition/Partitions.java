@@ -83,6 +83,12 @@ public final class Partitions {
         return view == null ? -1 : view.highWatermark();
     }
 
+    /** Whether the metadata names this broker as the leader, whether or not the log is open. */
+    public boolean leads(PartitionId id) {
+        PartitionImage now = imageOf(id);
+        return now != null && now.leader() == ports.localId();
+    }
+
     /** What goes in and out. */
     public Traffic traffic() {
         return ports.traffic();

@@ -50,14 +50,15 @@ final class PublishedView {
             return next;
         }
         // A waiting fetch does not look before it is woken, so all that a look tells counts here.
+        boolean hasNewStart = before.log().logStartOffset() != next.log().logStartOffset();
         boolean showsMore =
                 before.highWatermark() < next.highWatermark()
                         || before.lastStableOffset() < next.lastStableOffset()
-                        || before.log().logStartOffset() != next.log().logStartOffset();
+                        || hasNewStart;
         if (showsMore) {
             consumers.wakeAll();
         }
-        if (before.log().endOffset() < next.log().endOffset()) {
+        if (hasNewStart || before.log().endOffset() < next.log().endOffset()) {
             followers.wakeAll();
         }
         return next;

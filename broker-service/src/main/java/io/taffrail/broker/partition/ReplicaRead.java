@@ -14,9 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param leaderEpoch the leader's epoch that the follower knows, below 0 when it names none
  * @param lastFetchedEpoch the epoch of the last record that it has, below 0 when it names none
  * @param fetchOffset where it reads: everything before is on its disk
+ * @param logStartOffset the log start offset on its disk, below 0 when it names none
  */
 public record ReplicaRead(
-        int replicaId, long nodeEpoch, int leaderEpoch, int lastFetchedEpoch, long fetchOffset) {
+        int replicaId,
+        long nodeEpoch,
+        int leaderEpoch,
+        int lastFetchedEpoch,
+        long fetchOffset,
+        long logStartOffset) {
 
     /** What the leader found. */
     public sealed interface Finding {}
@@ -50,7 +56,12 @@ public record ReplicaRead(
      * agree: under a later leader epoch they need not, and the partition then ignores it.
      */
     public void tell(Partition partition, PartitionView agreed) {
-        partition.onFollowerFetch(agreed.leaderEpoch(), replicaId, nodeEpoch, fetchOffset);
+        partition.onFollowerFetch(agreed.leaderEpoch(), this);
+    }
+
+    /** Whether the fetch must return at once, also without records: a deletion may wait for it. */
+    public boolean lacksStart(long leaderStartOffset) {
+        return logStartOffset >= 0 && logStartOffset < leaderStartOffset;
     }
 
     /** Whether this broker may answer as the leader, under the epoch that the caller knows. */

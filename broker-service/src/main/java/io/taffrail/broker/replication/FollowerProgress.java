@@ -15,6 +15,7 @@ final class FollowerProgress {
 
     private long nodeEpoch = UNKNOWN;
     private long durableEndOffset = UNKNOWN;
+    private long durableStartOffset;
     private long caughtUpMs;
     private long fetchedMs;
     private long leaderEndWhenFetched = UNKNOWN;
@@ -38,12 +39,22 @@ final class FollowerProgress {
         return durableEndOffset;
     }
 
+    /** The log start offset on the follower's disk; 0 before a fetch. */
+    long durableStartOffset() {
+        return durableStartOffset;
+    }
+
     /**
      * The follower asks for what comes after the offset, because it has what is before on its disk.
      *
      * @return whether that is news; a fetch of an earlier incarnation is not
      */
-    boolean onFetch(long ofNodeEpoch, long fetchOffset, long leaderEndOffset, long nowMs) {
+    boolean onFetch(
+            long ofNodeEpoch,
+            long fetchOffset,
+            long startOffset,
+            long leaderEndOffset,
+            long nowMs) {
         if (ofNodeEpoch < nodeEpoch) {
             return false;
         }
@@ -56,6 +67,7 @@ final class FollowerProgress {
         isAway = false;
         nodeEpoch = ofNodeEpoch;
         durableEndOffset = fetchOffset;
+        durableStartOffset = Math.max(0, startOffset);
         fetchedMs = nowMs;
         leaderEndWhenFetched = leaderEndOffset;
         return true;

@@ -32,6 +32,8 @@ public final class LeaderState {
     private long endOffset;
     private long durableEndOffset;
     private long highWatermark;
+    private long startOffset;
+    private long startMovedMs;
     private long refusedUntilMs = Long.MIN_VALUE;
 
     /**
@@ -129,6 +131,28 @@ public final class LeaderState {
     }
 
     /**
+     * Replicas need this log start offset to be in sync: an election must not bring back deleted
+     * records. A member of the ISR has {@code replica.lag.time.max.ms} to get it.
+     */
+    public void requireStart(long offset, long nowMs) {
+        if (offset > startOffset) {
+            startOffset = offset;
+            startMovedMs = nowMs;
+        }
+    }
+
+    /**
+     * Whether every follower that the controller may elect has that log start offset on its disk.
+     * Below {@code min.insync.replicas} that includes replicas outside the ISR (KIP-966).
+     */
+    public boolean isStartReplicated(long offset) {
+        return hasEnoughInSync()
+                && followers.entrySet().stream()
+                        .filter(each -> isr.mayContain(each.getKey()))
+                        .allMatch(each -> each.getValue().durableStartOffset() >= offset);
+    }
+
+    /**
      * The leader's own log is durable up to that offset.
      *
      * @return whether the high watermark advanced
@@ -143,11 +167,14 @@ public final class LeaderState {
      * A follower asks for what comes after the offset, because it has what is before on its disk.
      *
      * @param nodeEpoch the follower's registration, so that a restarted one is told from its past
+     * @param logStartOffset the log start offset on its disk
      * @return whether the high watermark advanced
      */
-    public boolean onFollowerFetch(int replicaId, long nodeEpoch, long fetchOffset, long nowMs) {
+    public boolean onFollowerFetch(
+            int replicaId, long nodeEpoch, long fetchOffset, long logStartOffset, long nowMs) {
         FollowerProgress follower = followers.get(replicaId);
-        if (follower == null || !follower.onFetch(nodeEpoch, fetchOffset, endOffset, nowMs)) {
+        if (follower == null
+                || !follower.onFetch(nodeEpoch, fetchOffset, logStartOffset, endOffset, nowMs)) {
             return false;
         }
         if (!isr.mayContain(replicaId) && !isActive.test(replicaId)) {
@@ -223,11 +250,14 @@ public final class LeaderState {
         if (follower == null) {
             return false;
         }
+        boolean hasStart = follower.durableStartOffset() >= startOffset;
         if (isr.decided().contains(id)) {
-            return follower.isInStep(endOffset, nowMs, lagMaxMs.getAsLong());
+            return follower.isInStep(endOffset, nowMs, lagMaxMs.getAsLong())
+                    && (hasStart || nowMs - startMovedMs <= lagMaxMs.getAsLong());
         }
         long has = follower.durableEndOffset();
-        return has >= highWatermark
+        return hasStart
+                && has >= highWatermark
                 && has >= epochStartOffset
                 && follower.isInStep(endOffset, nowMs, lagMaxMs.getAsLong())
                 && isActive.test(id);

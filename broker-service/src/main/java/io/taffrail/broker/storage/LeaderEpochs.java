@@ -12,7 +12,7 @@ import java.util.List;
  *
  * <p>On disk, in {@code leader-epoch-checkpoint}: a checkpoint of lines {@code epoch startOffset}.
  * It is synced before the records of a new epoch count as durable; what comes after the recovery
- * point is read from the batches themselves.
+ * point is read from the batches themselves. The first line also holds the log start offset.
  */
 public final class LeaderEpochs {
 

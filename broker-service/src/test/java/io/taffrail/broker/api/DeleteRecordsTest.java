@@ -32,6 +32,7 @@ class DeleteRecordsTest {
         broker = new LoneBroker(root);
         broker.append(10);
         broker.otherHasAll();
+        broker.leadAlone();
     }
 
     @Test

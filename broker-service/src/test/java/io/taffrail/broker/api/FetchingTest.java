@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.broker.partition.LoneBroker;
+import io.taffrail.broker.partition.RecordsDeleted;
 import io.taffrail.broker.replication.ReplicationThrottle;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.AccessRules;
@@ -125,6 +126,56 @@ class FetchingTest {
                             .isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
                     assertThat(data.records().sizeInBytes()).isZero();
                 });
+    }
+
+    @Test
+    void aFollowerInASessionGetsANewLogStartOffsetWithoutWaitingForRecords() throws Exception {
+        broker.append(8);
+        FetchResponseData first = follow(0, 0, 0, 0).get(10, TimeUnit.SECONDS);
+        await().until(() -> broker.partition().view().highWatermark() == 8);
+        var waiting = follow(first.sessionId(), 1, 0, WAIT_MS);
+
+        var deleted = broker.partition().deleteRecordsBefore(5);
+
+        assertThat(startOffsetIn(waiting)).isEqualTo(5);
+        assertThat(startOffsetIn(follow(first.sessionId(), 2, 0, WAIT_MS)))
+                .as("the follower has dropped the first response")
+                .isEqualTo(5);
+        assertThat(deleted).isNotDone();
+        var unused = follow(first.sessionId(), 3, 5, WAIT_MS);
+        assertThat(deleted.get(10, TimeUnit.SECONDS)).isEqualTo(new RecordsDeleted.Done(5));
+    }
+
+    private static long startOffsetIn(CompletableFuture<FetchResponseData> response)
+            throws Exception {
+        var topic = response.get(10, TimeUnit.SECONDS).responses().getFirst();
+        return topic.partitions().getFirst().logStartOffset();
+    }
+
+    /** The fetch of a follower that has eight records. */
+    private CompletableFuture<FetchResponseData> follow(
+            int sessionId, int sessionEpoch, long startOffset, int waitMs) {
+        var asked =
+                new FetchPartition()
+                        .setFetchOffset(8)
+                        .setLogStartOffset(startOffset)
+                        .setPartitionMaxBytes(1 << 20);
+        var topic =
+                new FetchTopic()
+                        .setTopicId(Ids.wire(broker.partition().id().topicId()))
+                        .setPartitions(List.of(asked));
+        return handler.send(
+                new FetchRequestData()
+                        .setReplicaState(
+                                new FetchRequestData.ReplicaState()
+                                        .setReplicaId(LoneBroker.OTHER)
+                                        .setReplicaEpoch(1))
+                        .setSessionId(sessionId)
+                        .setSessionEpoch(sessionEpoch)
+                        .setMaxWaitMs(waitMs)
+                        .setMinBytes(1)
+                        .setTopics(List.of(topic)),
+                FetchResponseData.class);
     }
 
     private CompletableFuture<FetchResponseData> fetch() {

@@ -61,7 +61,7 @@ class CutOffLeaderTest {
         assertThat(woken).containsExactly("consumer");
         PartitionView view = broker.partition().view();
         assertThat(view.isCutOff()).isTrue();
-        var read = new ReplicaRead(LoneBroker.OTHER, 1, broker.leaderEpoch(), -1, 0);
+        var read = new ReplicaRead(LoneBroker.OTHER, 1, broker.leaderEpoch(), -1, 0, 0);
         assertThat(read.look(view, true)).isInstanceOf(ReplicaRead.Agrees.class);
     }
 

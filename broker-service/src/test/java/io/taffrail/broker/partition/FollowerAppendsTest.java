@@ -92,6 +92,16 @@ class FollowerAppendsTest {
         assertThat(told).isCompletedWithValue(new FollowResult.TryLater(at(3, 1), "not yet"));
     }
 
+    @Test
+    void aNewLogStartOffsetIsReportedOnlyWhenItIsOnTheDisk() {
+        take(records(0, 6, 1));
+        store.runHeld();
+        var told = take(new LeaderAnswer.Records(ByteBuffer.allocate(0), 6, 4));
+        assertThat(told).isNotDone();
+        store.runHeld();
+        assertThat(told).isCompletedWithValue(new FollowResult.UpTo(new ReplicaPosition(6, 1, 4)));
+    }
+
     private CompletableFuture<FollowResult> take(LeaderAnswer answer) {
         var told = new CompletableFuture<FollowResult>();
         following.take(log, answer, told);

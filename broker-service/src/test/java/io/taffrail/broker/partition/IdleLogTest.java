@@ -3,9 +3,14 @@ package io.taffrail.broker.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.broker.storage.LogConfig;
+import io.taffrail.broker.storage.directory.DiskObserver;
+import io.taffrail.broker.storage.directory.LogDirs;
+import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
+import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,6 +70,48 @@ class IdleLogTest {
         Partition unused = partition(new SyncedAtOnce(root, 1), LogConfig.DEFAULT);
         unused.maintain(Long.MAX_VALUE);
         assertThat(unused.isOpen()).isFalse();
+    }
+
+    @Test
+    void itsSizeIsKnownAndDeletedRecordsFreeTheirSpace() throws IOException {
+        LogConfig config = LogConfig.DEFAULT.withRetention(-1, -1).withSegmentBytes(1_024);
+        LogDirStore first = store();
+        PartitionLog log = first.open(ID, true, config, new HandLoop());
+        for (int i = 0; i < 5; i++) {
+            log.append(new AppendRequest(TestLog.batch(40), AppendOrigin.CLIENT), 0, 0);
+        }
+        log.deleteRecordsBefore(170);
+        long sizeBytes = log.view().sizeInBytes();
+        stop(first);
+
+        LogDirStore second = store();
+        Partition idle = partition(second, config);
+        assertThat(idle.sizeBytes()).isEqualTo(sizeBytes);
+        assertThat(second.directories().join().getFirst().logs())
+                .containsExactly(new LogStore.LogSize(ID, sizeBytes));
+        assertThat(idle.isOpen()).isFalse();
+        idle.maintain(Long.MAX_VALUE);
+        assertThat(idle.sizeBytes()).isEqualTo(sizeBytes / 5);
+        stop(second);
+
+        LogDirStore third = store();
+        partition(third, config).maintain(Long.MAX_VALUE);
+        assertThat(root.resolve("orders-0").toFile().list())
+                .noneMatch(name -> name.endsWith(".deleted"));
+        stop(third);
+    }
+
+    private LogDirStore store() throws IOException {
+        var dirs = LogDirs.open(Disk.real(), List.of(root), 1, "c", UUID::randomUUID, _ -> {});
+        var store = new LogDirStore(dirs, Clock.system(), DiskObserver.NONE);
+        // The test's thread is the only loop; closing a log makes it durable.
+        store.stopSyncing();
+        return store;
+    }
+
+    private static void stop(LogDirStore store) throws IOException {
+        store.close(ID);
+        store.close(name -> -1);
     }
 
     private static long startOffset(Partition partition) {

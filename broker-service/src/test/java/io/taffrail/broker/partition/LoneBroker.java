@@ -112,8 +112,16 @@ public final class LoneBroker {
 
     /** The other one, which follows, has everything that this broker has. */
     public void otherHasAll() {
-        long end = partition().view().log().endOffset();
-        partition().onFollowerFetch(leaderEpoch(), OTHER, REGISTRATION, end);
+        var log = partition().view().log();
+        var read =
+                new ReplicaRead(
+                        OTHER,
+                        REGISTRATION,
+                        leaderEpoch(),
+                        -1,
+                        log.endOffset(),
+                        log.logStartOffset());
+        read.tell(partition(), partition().view());
     }
 
     /** Time goes by in which nobody is heard but whom the test lets speak. */

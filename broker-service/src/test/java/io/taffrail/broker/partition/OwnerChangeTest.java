@@ -145,7 +145,7 @@ class OwnerChangeTest {
     private void replicate() {
         int epoch = image.leaderEpoch();
         var at = ((FollowResult.UpTo) follower.replicaPosition(epoch).join()).next();
-        var read = new ReplicaRead(2, 5, epoch, at.lastFetchedEpoch(), at.fetchOffset());
+        var read = new ReplicaRead(2, 5, epoch, at.lastFetchedEpoch(), at.fetchOffset(), 0);
         ReplicaRead.Finding finding = read.look(leader.view(), true);
         assertThat(finding).as("nothing is to be cut").isInstanceOf(ReplicaRead.Agrees.class);
         read.tell(leader, leader.view());

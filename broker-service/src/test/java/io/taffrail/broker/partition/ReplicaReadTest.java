@@ -75,7 +75,7 @@ class ReplicaReadTest {
     }
 
     private static ReplicaRead read(int leaderEpoch, int lastFetchedEpoch, long fetchOffset) {
-        return new ReplicaRead(2, 7, leaderEpoch, lastFetchedEpoch, fetchOffset);
+        return new ReplicaRead(2, 7, leaderEpoch, lastFetchedEpoch, fetchOffset, 0);
     }
 
     private PartitionView leading() {

@@ -55,8 +55,9 @@ class StableOffsetTest {
         appendInTransaction("b", 0, 1);
         broker.otherHasAll();
 
-        assertThat(broker.partition().deleteRecordsBefore(2).join())
-                .isEqualTo(new RecordsDeleted.Done(2));
+        var deleted = broker.partition().deleteRecordsBefore(2);
+        broker.otherHasAll();
+        assertThat(deleted).isCompletedWithValue(new RecordsDeleted.Done(2));
         assertThat(stableOffset()).isEqualTo(2);
         end("marker", 1);
         broker.otherHasAll();

@@ -313,20 +313,58 @@ class LeaderStateTest {
     void aFetchOfAnEarlierIncarnationIsNotCounted() {
         var state = leader(BOTH, BOTH, 1);
         state.onLocalDurable(10, nowMs);
-        state.onFollowerFetch(FOLLOWER, NODE_EPOCH + 1, 2, nowMs);
-        assertThat(state.onFollowerFetch(FOLLOWER, NODE_EPOCH, 10, nowMs)).isFalse();
+        state.onFollowerFetch(FOLLOWER, NODE_EPOCH + 1, 2, 0, nowMs);
+        assertThat(state.onFollowerFetch(FOLLOWER, NODE_EPOCH, 10, 0, nowMs)).isFalse();
         assertThat(state.highWatermark()).isEqualTo(2);
     }
 
     @Test
     void aFetchOfABrokerThatIsNoReplicaIsNotCounted() {
         var state = leader(BOTH, ALONE, 1);
-        assertThat(state.onFollowerFetch(9, NODE_EPOCH, 10, nowMs)).isFalse();
+        assertThat(state.onFollowerFetch(9, NODE_EPOCH, 10, 0, nowMs)).isFalse();
         assertThat(propose(state)).isNull();
     }
 
+    @Test
+    void aFollowerJoinsOnlyWithTheLogStartOffset() {
+        var state = begin(image(BOTH, ALONE), 20, 20, 1);
+        state.requireStart(7, nowMs);
+        state.onFollowerFetch(FOLLOWER, NODE_EPOCH, 20, 6, nowMs);
+        assertThat(propose(state)).isNull();
+
+        state.onFollowerFetch(FOLLOWER, NODE_EPOCH, 20, 7, nowMs);
+        assertThat(propose(state).members()).containsKey(FOLLOWER);
+
+        state.requireStart(9, nowMs);
+        assertThat(state.isStartReplicated(9)).as("the controller may have agreed").isFalse();
+    }
+
+    @Test
+    void aFollowerThatDoesNotReportTheLogStartOffsetLeavesTheIsr() {
+        var state = begin(image(BOTH, BOTH), 20, 20, 1);
+        fetch(state, FOLLOWER, 20);
+        nowMs += 10 * LAG_MAX_MS;
+        state.requireStart(7, nowMs);
+        nowMs += LAG_MAX_MS;
+        assertThat(propose(state)).isNull();
+
+        nowMs++;
+        assertThat(propose(state).members()).containsOnlyKeys(LEADER);
+        assertThat(state.isStartReplicated(7)).isFalse();
+        decide(state, BOTH, BOTH, ALONE);
+        assertThat(state.isStartReplicated(7)).isTrue();
+    }
+
+    @Test
+    void noLogStartOffsetIsReplicatedWhileAnEligibleReplicaMayLackIt() {
+        var state = begin(image(BOTH, BOTH), 20, 20, 2);
+        state.requireStart(7, nowMs);
+        decide(state, BOTH, BOTH, ALONE);
+        assertThat(state.isStartReplicated(7)).isFalse();
+    }
+
     private boolean fetch(LeaderState state, int replica, long offset) {
-        return state.onFollowerFetch(replica, NODE_EPOCH, offset, nowMs);
+        return state.onFollowerFetch(replica, NODE_EPOCH, offset, 0, nowMs);
     }
 
     private boolean decide(

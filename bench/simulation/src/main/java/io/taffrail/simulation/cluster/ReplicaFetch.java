@@ -136,7 +136,8 @@ final class ReplicaFetch {
                         nodeEpoch,
                         want.leaderEpoch(),
                         want.position().lastFetchedEpoch(),
-                        want.position().fetchOffset());
+                        want.position().fetchOffset(),
+                        want.position().logStartOffset());
         return switch (read.look(view, isReplica(id))) {
             case Refused refused -> refused(rejection(refused));
             case Diverges diverges -> new LeaderAnswer.Diverges(diverges.leaders());
@@ -144,8 +145,8 @@ final class ReplicaFetch {
                 if (counted.add(id)) {
                     read.tell(partition, view);
                 }
-                yield records(
-                        partition, view, want.position().fetchOffset(), agrees.bound(), isLast);
+                boolean isDue = isLast || read.lacksStart(view.log().logStartOffset());
+                yield records(partition, view, read.fetchOffset(), agrees.bound(), isDue);
             }
         };
     }

@@ -13,30 +13,48 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the files of a log tell that is not open: whether retention has anything to do there. A look
- * leaves no file open, so that a node can have more idle partitions than it may have files.
+ * What the files of a log tell that is not open: its size, and whether retention has work there. A
+ * look leaves no file open, so that a node can have more idle partitions than it may have files.
  */
 final class ClosedLog {
 
-    private static final long BEFORE_ALL = -1;
-
     private ClosedLog() {}
 
-    /** Whether the oldest segment, which goes first, is one that is not kept. */
-    static boolean hasTooMuch(Disk disk, Path directory, LogConfig config, long nowMs)
+    /** Whether retention would delete the oldest segment, or a deleted one still takes space. */
+    static boolean hasTooMuch(
+            Disk disk, Path directory, long startOffset, LogConfig config, long nowMs)
             throws IOException {
         List<String> names = disk.list(directory);
-        var segments = new ArrayList<SegmentAge>();
-        for (String name : names) {
-            long baseOffset = LogFiles.offsetOf(name, LogFiles.LOG);
-            if (baseOffset >= 0) {
-                long sizeBytes = disk.size(directory.resolve(name));
-                long newestMs =
-                        segments.isEmpty() ? newestMs(disk, directory, baseOffset, names) : nowMs;
-                segments.add(new SegmentAge(0, sizeBytes, newestMs));
-            }
+        if (names.stream().anyMatch(name -> name.endsWith(LogFiles.DELETED))) {
+            return true;
         }
-        return Retention.segmentsToDelete(segments, BEFORE_ALL, Long.MAX_VALUE, config, nowMs) > 0;
+        long[] bases = baseOffsets(names);
+        var segments = new ArrayList<SegmentAge>();
+        for (int i = 0; i < bases.length; i++) {
+            segments.add(
+                    new SegmentAge(
+                            i + 1 < bases.length ? bases[i + 1] : Long.MAX_VALUE,
+                            disk.size(LogFiles.path(directory, bases[i], LogFiles.LOG)),
+                            i == 0 ? newestMs(disk, directory, bases[i], names) : nowMs));
+        }
+        return Retention.segmentsToDelete(segments, startOffset, Long.MAX_VALUE, config, nowMs) > 0;
+    }
+
+    /** The bytes of all segments, as an open log counts them. */
+    static long sizeBytes(Disk disk, Path directory) throws IOException {
+        long total = 0;
+        for (long baseOffset : baseOffsets(disk.list(directory))) {
+            total += disk.size(LogFiles.path(directory, baseOffset, LogFiles.LOG));
+        }
+        return total;
+    }
+
+    private static long[] baseOffsets(List<String> names) {
+        return names.stream()
+                .mapToLong(name -> LogFiles.offsetOf(name, LogFiles.LOG))
+                .filter(offset -> offset >= 0)
+                .sorted()
+                .toArray();
     }
 
     /** Whether it has a segment that takes no more appends and has been through no compaction. */

@@ -213,10 +213,16 @@ public final class LogDirectory {
     public boolean hasTooMuch(PartitionName partition, LogConfig config, long nowMs)
             throws IOException {
         Path directory = path.resolve(partition.directoryName());
-        return ClosedLog.hasTooMuch(disk, directory, config, nowMs)
+        long startOffset = checkpoints.logStartOffset(partition);
+        return ClosedLog.hasTooMuch(disk, directory, startOffset, config, nowMs)
                 || config.isCompacted()
                         && ClosedLog.hasDirty(
                                 disk, directory, checkpoints.compacted(partition).cleanOffset());
+    }
+
+    /** Reads the size of a log that is not open from its files. */
+    public long closedSizeBytes(PartitionName partition) throws IOException {
+        return ClosedLog.sizeBytes(disk, path.resolve(partition.directoryName()));
     }
 
     public int partitionCount() {

@@ -75,10 +75,6 @@ public final class SyncTask {
         }
     }
 
-    public @Nullable LeaderEpochs epochs() {
-        return epochs;
-    }
-
     /** Where the log ended when the task was made. */
     public long upToOffset() {
         return upToOffset;

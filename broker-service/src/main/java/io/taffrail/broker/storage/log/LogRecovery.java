@@ -88,6 +88,7 @@ public final class LogRecovery {
         }
         long missing = start.isClean() ? 0 : Math.max(0, start.recoveryPoint() - state.endOffset);
         state.logStartOffset = Math.min(state.logStartOffset, state.endOffset);
+        state.syncedStartOffset = state.logStartOffset;
         state.compacted = start.compacted().cutTo(state.endOffset);
         if (!epochsKnown || !state.epochs.covers(state.logStartOffset, state.endOffset)) {
             // Deleting records can come undone by a crash when its epochs do not.

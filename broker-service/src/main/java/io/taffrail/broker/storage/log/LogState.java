@@ -32,6 +32,10 @@ final class LogState {
     long logStartOffset;
     long endOffset;
     long syncedOffset;
+
+    /** Where the log starts after a power loss. */
+    long syncedStartOffset;
+
     Compacted compacted = Compacted.NEVER;
 
     /** How often the log was cut: what was read of it before may be gone. */

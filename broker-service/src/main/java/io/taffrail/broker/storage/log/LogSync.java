@@ -26,6 +26,8 @@ final class LogSync {
     // The same, for when the running task is complete.
     private @Nullable Segment comingSegment;
     private long comingBytes;
+    private LeaderEpochs comingEpochs = LeaderEpochs.EMPTY;
+    private long comingStartOffset;
 
     LogSync(LogState state) {
         this.state = state;
@@ -38,7 +40,29 @@ final class LogSync {
      */
     boolean isDirty() {
         boolean hasNewNames = state.isDirectoryDirty && (state.isTouched || state.endOffset > 0);
-        return state.syncedOffset < state.endOffset || hasNewNames || hasNewEpochs();
+        return state.syncedOffset < state.endOffset
+                || hasNewNames
+                || hasNewStart()
+                || hasNewEpochs();
+    }
+
+    private boolean hasNewStart() {
+        return state.syncedStartOffset != state.logStartOffset;
+    }
+
+    private boolean isCheckpointCurrent() {
+        return state.syncedEpochs == state.epochs && !hasNewStart();
+    }
+
+    /**
+     * Recovery reads the log start offset from the first line of the epoch checkpoint. A log without
+     * records may have no epoch: it gets a line for epoch 0, which recovery drops like every epoch
+     * without a record.
+     */
+    private LeaderEpochs checkpoint() {
+        long start = state.logStartOffset;
+        boolean lacksLine = state.epochs.size() == 0 && start > 0 && start >= state.endOffset;
+        return lacksLine ? state.epochs.with(0, start) : state.epochs.startingAt(start);
     }
 
     private boolean hasNewEpochs() {
@@ -63,9 +87,11 @@ final class LogSync {
                         state.directory,
                         List.copyOf(state.filesToSync()),
                         state.isDirectoryDirty,
-                        state.syncedEpochs == state.epochs ? null : state.epochs,
+                        isCheckpointCurrent() ? null : checkpoint(),
                         state.endOffset,
                         tail());
+        comingEpochs = state.epochs;
+        comingStartOffset = state.logStartOffset;
         comingSegment = state.active();
         comingBytes = comingSegment.sizeBytes();
         state.unsyncedSealed.clear();
@@ -82,7 +108,7 @@ final class LogSync {
                         && active.sizeBytes() > durableBytes
                         && state.unsyncedSealed.isEmpty()
                         && !state.isDirectoryDirty
-                        && state.syncedEpochs == state.epochs;
+                        && isCheckpointCurrent();
         return isTailAll
                 ? new LogTail(
                         state.directory.getFileName().toString(),
@@ -108,10 +134,8 @@ final class LogSync {
         Invariant.check(
                 task == running, "completed a sync to %d that was not begun", task.upToOffset());
         running = null;
-        LeaderEpochs epochs = task.epochs();
-        if (epochs != null) {
-            state.syncedEpochs = epochs;
-        }
+        state.syncedEpochs = comingEpochs;
+        state.syncedStartOffset = comingStartOffset;
         state.syncedOffset = Math.max(state.syncedOffset, Math.min(task.upToOffset(), cutAtOffset));
         durableSegment = cutAtOffset == Long.MAX_VALUE ? comingSegment : null;
         durableBytes = comingBytes;

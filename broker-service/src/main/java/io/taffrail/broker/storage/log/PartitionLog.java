@@ -96,6 +96,11 @@ public final class PartitionLog {
         return state.config.isSyncedBeforeAck() ? view.syncedOffset() : view.endOffset();
     }
 
+    /** The log start offset that survives a power loss, whatever {@code flush.messages} is. */
+    public long syncedStartOffset() {
+        return state.syncedStartOffset;
+    }
+
     public Path directory() {
         return state.directory;
     }

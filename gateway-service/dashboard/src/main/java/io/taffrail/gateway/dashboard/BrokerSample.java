@@ -26,7 +26,7 @@ record BrokerSample(
     /**
      * The counters of a topic, on one broker or summed over several.
      *
-     * @param sizeBytes of the open logs of leaders
+     * @param sizeBytes of the logs of leaders
      */
     record TopicSample(
             long recordsIn,

@@ -137,7 +137,7 @@ public final class ClusterViews {
 
     /**
      * @param usableBytes rounded to MiB, so that not every append is sent as a change
-     * @param logBytes of the logs that are open
+     * @param logBytes of all logs
      */
     public record Disk(long totalBytes, long usableBytes, long logBytes, boolean offline) {}
 

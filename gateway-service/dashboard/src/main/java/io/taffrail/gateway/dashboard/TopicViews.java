@@ -19,7 +19,7 @@ public final class TopicViews {
     /**
      * @param underReplicated partitions with fewer in-sync replicas than replicas
      * @param offline partitions without a leader
-     * @param sizeBytes of the open logs of leaders; null while none is open
+     * @param sizeBytes of the logs of leaders; null until a leader has reported
      * @param retentionMs for how long records are kept; -1 when unlimited, as without {@code
      *     delete} in the policy
      * @param retentionBytes for each partition; -1 when unlimited

@@ -1,0 +1,120 @@
+package io.taffrail.broker.partition;
+
+import io.taffrail.broker.replication.LeaderState;
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.runtime.Loop;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * DeleteRecords requests that wait until the leader and its in-sync followers have the new log start
+ * offset on disk (KIP-107). The listener limits how many there are. On the partition's loop.
+ */
+final class PendingDeletions {
+
+    static final long DEFAULT_TIMEOUT_MS = 30_000;
+
+    private final PartitionId id;
+    private final Loop loop;
+
+    /** In the order of their offsets, since a leader's log start offset never decreases. */
+    private final Queue<Waiting> waiting = new ArrayDeque<>();
+
+    private record Waiting(
+            long startOffset, Loop.Timer timer, CompletableFuture<RecordsDeleted> done) {}
+
+    PendingDeletions(PartitionId id, Loop loop) {
+        this.id = id;
+        this.loop = loop;
+    }
+
+    boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    /**
+     * Moves the log start offset, or rejects the request.
+     *
+     * @param offset at most the high watermark, or -1 for the high watermark
+     * @return whether the request now waits
+     */
+    boolean begin(
+            LeaderState state,
+            PartitionLog log,
+            long offset,
+            long timeoutMs,
+            CompletableFuture<RecordsDeleted> done) {
+        long wanted = offset == -1 ? state.highWatermark() : offset;
+        Rejected rejected = rejection(state, log, wanted);
+        if (rejected != null) {
+            done.complete(new RecordsDeleted.Not(rejected));
+            return false;
+        }
+        log.deleteRecordsBefore(wanted);
+        // In Kafka a request without a timeout succeeds when there is no follower to wait for.
+        long waitMs =
+                timeoutMs > 0 || state.hasFollowers() ? Math.max(0, timeoutMs) : DEFAULT_TIMEOUT_MS;
+        Loop.Timer timer = loop.schedule(waitMs, () -> expire(done, waitMs));
+        waiting.add(new Waiting(log.view().logStartOffset(), timer, done));
+        return true;
+    }
+
+    private @Nullable Rejected rejection(LeaderState state, PartitionLog log, long offset) {
+        if (log.config().isCompacted() && !log.config().isDeleted()) {
+            return new Rejected(
+                    Rejection.POLICY_VIOLATION,
+                    "records of %s cannot be deleted by their offset, since its cleanup.policy is compact: write a tombstone for each key, or add delete to the policy"
+                            .formatted(id));
+        }
+        if (offset < 0 || offset > state.highWatermark()) {
+            return new Rejected(
+                    Rejection.OFFSET_OUT_OF_RANGE,
+                    "offset %d of %s is outside of 0 to its high watermark %d"
+                            .formatted(offset, id, state.highWatermark()));
+        }
+        if (!state.hasEnoughInSync()) {
+            return new Rejected(
+                    Rejection.NOT_ENOUGH_REPLICAS,
+                    "%s has %d in-sync replicas, and deleting records needs %d (min.insync.replicas): retry when the others are back"
+                            .formatted(id, state.isr().size(), state.neededInSync()));
+        }
+        return null;
+    }
+
+    /** Completes the requests whose offset is on all disks that count. */
+    void acknowledge(LeaderState state, PartitionLog log) {
+        while (!waiting.isEmpty()) {
+            long offset = waiting.element().startOffset();
+            if (log.syncedStartOffset() < offset || !state.isStartReplicated(offset)) {
+                return;
+            }
+            completeFirst(new RecordsDeleted.Done(offset));
+        }
+    }
+
+    void failAll(Rejected reason) {
+        while (!waiting.isEmpty()) {
+            completeFirst(new RecordsDeleted.Not(reason));
+        }
+    }
+
+    private void completeFirst(RecordsDeleted outcome) {
+        Waiting first = waiting.remove();
+        first.timer().cancel();
+        first.done().complete(outcome);
+    }
+
+    private void expire(CompletableFuture<RecordsDeleted> done, long waitMs) {
+        waiting.removeIf(each -> each.done() == done);
+        done.complete(
+                new RecordsDeleted.Not(
+                        new Rejected(
+                                Rejection.REQUEST_TIMED_OUT,
+                                "the in-sync replicas of %s did not store its new log start offset within %d ms: retry the request"
+                                        .formatted(id, waitMs))));
+    }
+}
