@@ -172,6 +172,13 @@ public final class BrokerLife {
     }
 
     private void onDirectoryOffline(LogDirectory failed) {
+        if (!disk.hasFailed()) {
+            world.scheduler()
+                    .fail(
+                            new Violation(
+                                    "broker %d takes a healthy directory offline: %s",
+                                    id, failed.failure()));
+        }
         Partitions here = partitions;
         if (here != null) {
             world.checker().mark(CoveredPath.DISK_FAILED);

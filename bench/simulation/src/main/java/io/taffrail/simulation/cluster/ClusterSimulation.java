@@ -3,7 +3,6 @@ package io.taffrail.simulation.cluster;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.simulation.disk.SimDisk;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,23 +41,9 @@ public final class ClusterSimulation {
         partitions = 1 + random.nextInt(2);
         minInSync = 1 + random.nextInt(2);
         stormMs = 1_000 + random.nextInt(5_000);
-        scheduler = new SimScheduler(new Random(random.nextLong()));
         checker = new ClusterChecker(BROKERS, partitions, minInSync);
-        var network = new SimNetwork(scheduler, new Random(random.nextLong()));
-        var controllers =
-                new SimControllers(scheduler, new Random(random.nextLong()), checker::onImage);
-        world =
-                new SimWorld(
-                        scheduler,
-                        network,
-                        controllers,
-                        new Random(random.nextLong()),
-                        new ArrayList<>(),
-                        checker,
-                        isCompacted);
-        for (int id = 1; id <= BROKERS; id++) {
-            world.brokers().add(new SimBroker(world, id, SimDisk::new));
-        }
+        world = SimWorld.of(random, BROKERS, checker, isCompacted);
+        scheduler = world.scheduler();
         faults = new Faults(world, new Random(random.nextLong()));
         int writers = partitions + random.nextInt(3);
         for (int i = 1; i <= writers; i++) {

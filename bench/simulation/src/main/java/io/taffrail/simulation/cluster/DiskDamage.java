@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.function.IntToLongFunction;
 
 /** Flips a bit of a record on the disk of a stopped broker. */
-final class DiskDamage {
+public final class DiskDamage {
 
     private DiskDamage() {}
 
@@ -29,9 +29,14 @@ final class DiskDamage {
         if (logs.isEmpty()) {
             return false;
         }
+        Path file = logs.get(random.nextInt(logs.size()));
+        return strike(disk, random, file, committed.applyAsLong(partitionOf(file)));
+    }
+
+    /** The same in one segment, before an offset. */
+    public static boolean strike(SimDisk disk, Random random, Path file, long upToOffset) {
         try {
-            Path file = logs.get(random.nextInt(logs.size()));
-            List<int[]> bodies = bodies(disk, file, committed.applyAsLong(partitionOf(file)));
+            List<int[]> bodies = bodies(disk, file, upToOffset);
             if (bodies.isEmpty()) {
                 return false;
             }

@@ -1,6 +1,5 @@
 package io.taffrail.simulation.cluster;
 
-import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,20 +42,24 @@ public final class Faults {
     private final SimWorld world;
     private final Random random;
     private final List<Kind> kinds;
+    private final Consumer<SimBroker> powerLoss;
     private final long pauseMsMax;
     private int underWay;
     private boolean isOneHarmed;
 
     Faults(SimWorld world, Random random) {
-        this(world, random, Set.of());
+        this(world, random, Set.of(), SimBroker::crash);
     }
 
     /**
      * @param excluded kinds that never happen
+     * @param powerLoss what happens to a broker whose machine is to lose power
      */
-    public Faults(SimWorld world, Random random, Set<Kind> excluded) {
+    public Faults(
+            SimWorld world, Random random, Set<Kind> excluded, Consumer<SimBroker> powerLoss) {
         this.world = world;
         this.random = random;
+        this.powerLoss = powerLoss;
         Set<Kind> chosen = EnumSet.noneOf(Kind.class);
         for (Kind kind : Kind.values()) {
             if (random.nextBoolean()) {
@@ -85,7 +89,7 @@ public final class Faults {
         LOG.info("{} ms: {} of broker {}", world.scheduler().nowNs() / MS, kind, victim.id());
         switch (kind) {
             case CRASH -> {
-                victim.crash();
+                powerLoss.accept(victim);
                 startLater(victim);
             }
             case KILL -> {
@@ -93,7 +97,7 @@ public final class Faults {
                 startLater(victim);
             }
             case CRASH_ALL -> {
-                world.brokers().forEach(SimBroker::crash);
+                world.brokers().forEach(powerLoss);
                 world.brokers().forEach(this::startLater);
                 if (random.nextBoolean()) {
                     loseController();
@@ -127,7 +131,7 @@ public final class Faults {
             case DISK_FAILS -> {
                 victim.failDisk(random.nextInt(5));
                 later(() -> {
-                    victim.crash();
+                    powerLoss.accept(victim);
                     victim.start();
                 });
             }
@@ -213,18 +217,12 @@ public final class Faults {
 
     private boolean areAllServing() {
         return !world.checker().isCountedOnInVain()
-                && world.brokers().stream().allMatch(this::isRegistered);
+                && world.brokers().stream().allMatch(SimBroker::isServing);
     }
 
-    /** Whether the controllers know this very process, and let it serve. */
-    private boolean isRegistered(SimBroker broker) {
-        BrokerLife life = broker.life();
-        NodeImage node = world.controllers().image().node(broker.id());
-        return broker.isRunning()
-                && life != null
-                && node != null
-                && node.isActive()
-                && node.epoch() == life.link().nodeEpoch();
+    /** Whether a fault has begun and not ended yet. */
+    public boolean isAnyInProgress() {
+        return underWay > 0;
     }
 
     /** Nothing is wrong any more. */

@@ -1,12 +1,16 @@
 package io.taffrail.simulation.cluster;
 
+import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.simulation.disk.SimDisk;
+import java.nio.file.Path;
 import java.util.Random;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A broker's machine: a disk that outlives the processes that run on it, one after the other. */
 public final class SimBroker {
+
+    public static final Path LOG_DIRECTORY = BrokerLife.DIRECTORY;
 
     private final SimWorld world;
     private final int id;
@@ -38,6 +42,16 @@ public final class SimBroker {
         return id;
     }
 
+    public SimDisk disk() {
+        return disk;
+    }
+
+    /** The next process finds this disk. */
+    public void mount(SimDisk other) {
+        other.clock(clock::nowMs);
+        disk = other;
+    }
+
     SimClock clock() {
         return clock;
     }
@@ -56,6 +70,17 @@ public final class SimBroker {
     /** Whether a process runs, and is to go on. */
     boolean isRunning() {
         return life() != null && !isStopping;
+    }
+
+    /** Whether the controllers know this very process, and let it serve. */
+    public boolean isServing() {
+        BrokerLife running = life();
+        NodeImage node = world.controllers().image().node(id);
+        return running != null
+                && !isStopping
+                && node != null
+                && node.isActive()
+                && node.epoch() == running.link().nodeEpoch();
     }
 
     /** Starts a process, or another one as soon as the present one has stopped. */
@@ -92,7 +117,7 @@ public final class SimBroker {
      * The machine loses power: other nodes get no message, and only synced bytes are sure to
      * remain.
      */
-    void crash() {
+    public void crash() {
         BrokerLife dying = life();
         if (dying != null) {
             end(dying);
@@ -114,7 +139,7 @@ public final class SimBroker {
     }
 
     /** The process moves its leaderships away, closes its logs and ends. */
-    void stop() {
+    public void stop() {
         BrokerLife leaving = life();
         if (leaving != null && !isStopping) {
             isStopping = true;

@@ -61,6 +61,15 @@ public final class SimScheduler {
         queue.add(new Event(nowNs + delayNs, random.nextInt(), scheduled++, action));
     }
 
+    /** Ends the run with the next event; thrown at once, a future could swallow the violation. */
+    public void fail(Violation violation) {
+        after(
+                0,
+                () -> {
+                    throw violation;
+                });
+    }
+
     /**
      * Lets the next event happen, moving time to it.
      *

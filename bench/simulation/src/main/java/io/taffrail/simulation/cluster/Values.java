@@ -4,18 +4,18 @@ package io.taffrail.simulation.cluster;
  * The values of records: the id of the producer, and the number of records that it has written to
  * the partition before.
  */
-final class Values {
+public final class Values {
 
     private static final int IDEMPOTENT = 1 << 20;
     private static final int WRITES_OF_A_KEY = 5;
 
     private Values() {}
 
-    static long of(int producer, boolean isIdempotent, int number) {
+    public static long of(int producer, boolean isIdempotent, int number) {
         return (long) (isIdempotent ? producer | IDEMPOTENT : producer) << 32 | number;
     }
 
-    static int producer(long value) {
+    public static int producer(long value) {
         return (int) (value >>> 32) & ~IDEMPOTENT;
     }
 
@@ -28,17 +28,17 @@ final class Values {
     }
 
     /** The key that the record has in a compacted topic: each is written a few times. */
-    static byte[] key(long value) {
+    public static byte[] key(long value) {
         int key = number(value) / WRITES_OF_A_KEY;
         return new byte[] {(byte) producer(value), (byte) (key >> 8), (byte) key};
     }
 
     /** Whether it deletes its key in a compacted topic, for good. */
-    static boolean isTombstone(long value) {
+    public static boolean isTombstone(long value) {
         return number(value) % WRITES_OF_A_KEY == WRITES_OF_A_KEY - 1;
     }
 
-    static String describe(long value) {
+    public static String describe(long value) {
         return "record " + number(value) + " of producer " + producer(value);
     }
 }

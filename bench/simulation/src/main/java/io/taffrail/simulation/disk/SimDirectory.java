@@ -70,6 +70,14 @@ final class SimDirectory {
         names.directories.add(to);
     }
 
+    SimDirectory copy() {
+        var copy = new SimDirectory();
+        copy.now = now.copy();
+        copy.now.files.replaceAll((_, inode) -> inode.copy());
+        copy.sync();
+        return copy;
+    }
+
     void sync() {
         possible.clear();
         possible.add(now);

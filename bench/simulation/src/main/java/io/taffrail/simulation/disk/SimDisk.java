@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public class SimDisk implements Disk {
 
+    private static final int NAME_LENGTH_MAX = 255;
+
     private final RandomGenerator chance;
     private final TreeMap<Path, SimDirectory> directories = new TreeMap<>();
 
@@ -30,6 +32,7 @@ public class SimDisk implements Disk {
     private long capacityBytes = Long.MAX_VALUE;
     private int bootCount;
     private int syncsUntilFailure = -1;
+    private boolean hasFailed;
     private LongSupplier clock = () -> 0;
 
     public SimDisk(RandomGenerator chance) {
@@ -39,6 +42,7 @@ public class SimDisk implements Disk {
     /** Loses power and comes back: open files are useless, and only what was synced is sure. */
     public void crash() {
         bootCount++;
+        hasFailed = false;
         syncsUntilFailure = -1;
         removed.forEach(directories::putIfAbsent);
         removed.clear();
@@ -67,6 +71,18 @@ public class SimDisk implements Disk {
     /** Lets that many syncs succeed and the next one fail. */
     public void failSyncAfter(int count) {
         syncsUntilFailure = count;
+    }
+
+    /** Whether a sync has failed since the last power loss. */
+    public boolean hasFailed() {
+        return hasFailed;
+    }
+
+    /** A snapshot of what processes see at this moment, on a disk where all of it is durable. */
+    public SimDisk copy(RandomGenerator chanceOfCopy) {
+        var copy = new SimDisk(chanceOfCopy);
+        directories.forEach((path, directory) -> copy.directories.put(path, directory.copy()));
+        return copy;
     }
 
     public void nowMs(long timeMs) {
@@ -104,6 +120,7 @@ public class SimDisk implements Disk {
     protected void syncFile(Path path, SimInode inode) throws IOException {
         if (syncsUntilFailure == 0) {
             inode.failSync();
+            hasFailed = true;
             syncsUntilFailure = -1;
             throw new IOException("I/O error on sync of " + path);
         }
@@ -123,6 +140,7 @@ public class SimDisk implements Disk {
         SimDirectory directory = directoryOf(file);
         SimInode inode = directory.fileOrNull(nameOf(file));
         if (inode == null) {
+            checkLength(file);
             if (freeBytes() <= 0) {
                 throw new DiskFullException("no space left to create " + file);
             }
@@ -160,8 +178,9 @@ public class SimDisk implements Disk {
     }
 
     @Override
-    public void createDirectories(Path directory) {
+    public void createDirectories(Path directory) throws IOException {
         if (!directories.containsKey(directory)) {
+            checkLength(directory);
             Path parent = directory.getParent();
             if (parent != null && parent.getNameCount() > 0) {
                 createDirectories(parent);
@@ -191,6 +210,11 @@ public class SimDisk implements Disk {
 
     @Override
     public void rename(Path from, Path to) throws IOException {
+        checkLength(to);
+        SimDirectory replaced = directories.get(to);
+        if (replaced != null && !replaced.names().isEmpty()) {
+            throw new IOException(to + " is not empty");
+        }
         SimDirectory moved = directories.remove(from);
         if (moved != null) {
             // The bytes of a renamed directory move with it, whatever a crash makes of its name.
@@ -219,6 +243,12 @@ public class SimDisk implements Disk {
     @Override
     public long usableBytes(Path path) {
         return Math.max(0, freeBytes());
+    }
+
+    private static void checkLength(Path path) throws IOException {
+        if (nameOf(path).length() > NAME_LENGTH_MAX) {
+            throw new IOException(path + ": File name too long");
+        }
     }
 
     private SimInode inodeOf(Path file) throws IOException {

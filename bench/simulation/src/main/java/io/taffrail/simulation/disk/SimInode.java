@@ -46,6 +46,14 @@ final class SimInode {
         }
     }
 
+    SimInode copy() {
+        var copy = new SimInode();
+        copy.write(content, size);
+        copy.lastModifiedMs = lastModifiedMs;
+        copy.sync();
+        return copy;
+    }
+
     void sync() {
         durable = Arrays.copyOf(content, size);
         unsynced.clear();

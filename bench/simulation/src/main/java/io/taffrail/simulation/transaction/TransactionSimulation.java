@@ -12,13 +12,10 @@ import io.taffrail.protocol.api.CoordinatorShards;
 import io.taffrail.simulation.cluster.ClusterChecker;
 import io.taffrail.simulation.cluster.Faults;
 import io.taffrail.simulation.cluster.SimBroker;
-import io.taffrail.simulation.cluster.SimControllers;
-import io.taffrail.simulation.cluster.SimNetwork;
 import io.taffrail.simulation.cluster.SimProcess;
 import io.taffrail.simulation.cluster.SimScheduler;
 import io.taffrail.simulation.cluster.SimWorld;
 import io.taffrail.simulation.cluster.Violation;
-import io.taffrail.simulation.disk.SimDisk;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -63,24 +60,9 @@ public final class TransactionSimulation {
         random = new Random(seed);
         partitions = 1 + random.nextInt(3);
         ids = 1 + random.nextInt(3);
-        scheduler = new SimScheduler(new Random(random.nextLong()));
-        var network = new SimNetwork(scheduler, new Random(random.nextLong()));
-        var checker = new ClusterChecker(BROKERS, 0, 1);
-        var controllers =
-                new SimControllers(scheduler, new Random(random.nextLong()), checker::onImage);
-        world =
-                new SimWorld(
-                        scheduler,
-                        network,
-                        controllers,
-                        new Random(random.nextLong()),
-                        new ArrayList<>(),
-                        checker,
-                        false);
-        for (int id = 1; id <= BROKERS; id++) {
-            world.brokers().add(new SimBroker(world, id, SimDisk::new));
-        }
-        faults = new Faults(world, new Random(random.nextLong()), EXCLUDED);
+        world = SimWorld.of(random, BROKERS, new ClusterChecker(BROKERS, 0, 1), false);
+        scheduler = world.scheduler();
+        faults = new Faults(world, new Random(random.nextLong()), EXCLUDED, SimBroker::crash);
         for (int p = 0; p < partitions; p++) {
             readers.add(new CommittedReader(SimTransactionalProducer.TOPIC, p, ledger));
         }

@@ -7,7 +7,7 @@ import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.TransactionMarker;
-import io.taffrail.simulation.AbortedFilter;
+import io.taffrail.simulation.cluster.AbortedFilter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

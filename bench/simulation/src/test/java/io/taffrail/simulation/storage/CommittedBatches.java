@@ -5,7 +5,7 @@ import static io.taffrail.simulation.storage.Violation.require;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.protocol.records.BatchHeader;
-import io.taffrail.simulation.AbortedFilter;
+import io.taffrail.simulation.cluster.AbortedFilter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.taffrail.simulation;
+package io.taffrail.simulation.cluster;
 
 import io.taffrail.broker.storage.segment.AbortedTransaction;
 import io.taffrail.protocol.records.BatchHeader;
