@@ -338,8 +338,8 @@ public final class Partition {
     }
 
     /**
-     * Hides records before the offset, as DeleteRecords asks. Completes on the loop when all in-sync
-     * replicas have the new log start offset on disk.
+     * Hides records before the offset, as DeleteRecords asks. Completes on the loop when all
+     * in-sync replicas have the new log start offset on disk.
      *
      * @param offset at most the high watermark, or -1 for just that
      */

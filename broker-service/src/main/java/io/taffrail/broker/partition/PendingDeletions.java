@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * DeleteRecords requests that wait until the leader and its in-sync followers have the new log start
- * offset on disk (KIP-107). The listener limits how many there are. On the partition's loop.
+ * DeleteRecords requests that wait until the leader and its in-sync followers have the new log
+ * start offset on disk (KIP-107). The listener limits how many there are. On the partition's loop.
  */
 final class PendingDeletions {
 

@@ -49,7 +49,8 @@ class ProjectionConfiguration {
     }
 
     @Bean
-    LocalContainerEntityManagerFactoryBean projectionEntities(DataSource projectionDatabase) {
+    LocalContainerEntityManagerFactoryBean projectionEntities(
+            DataSource projectionDatabase, ControllerProperties properties) {
         var entities = new LocalContainerEntityManagerFactoryBean();
         entities.setDataSource(projectionDatabase);
         entities.setPackagesToScan(TopicViews.class.getPackageName());
@@ -60,6 +61,12 @@ class ProjectionConfiguration {
                         "org.hibernate.boot.model.naming.PhysicalNamingStrategySnakeCaseImpl",
                         "hibernate.hbm2ddl.auto",
                         "none"));
+        if (properties.projectionUrl().startsWith("jdbc:postgresql:")) {
+            // Hibernate would query the server for its dialect, once, and fail for good.
+            entities.getJpaPropertyMap().put("hibernate.boot.allow_jdbc_metadata_access", "false");
+            entities.getJpaPropertyMap()
+                    .put("jakarta.persistence.database-product-name", "PostgreSQL");
+        }
         entities.setBootstrapExecutor(new SimpleAsyncTaskExecutor("projection-entities-"));
         return entities;
     }

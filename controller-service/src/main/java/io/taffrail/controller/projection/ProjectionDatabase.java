@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
 import java.util.Set;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.h2.api.ErrorCode;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.BadSqlGrammarException;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -23,7 +25,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 /**
  * Opens the database and makes its tables. They hold little that the log does not know, so tables
  * of another layout are dropped and filled again, and a file that is damaged is put aside for a new
- * one: neither may keep a controller from starting.
+ * one. Neither keeps a controller from starting, nor does a database server that is down: the
+ * writer creates the tables when it is back.
  */
 public final class ProjectionDatabase {
 
@@ -41,6 +44,12 @@ public final class ProjectionDatabase {
                     ErrorCode.FILE_VERSION_ERROR_1,
                     ErrorCode.GENERAL_ERROR_1);
 
+    /** SQLSTATE class 08, and PostgreSQL's states for a server that starts, stops or is full. */
+    private static final Pattern UNAVAILABLE = Pattern.compile("08.*|57P0[123]|53300");
+
+    /** How long a query waits for a connection. */
+    private static final long CONNECTION_TIMEOUT_MS = 5_000;
+
     private static final String H2_FILE = "jdbc:h2:file:";
     private static final String H2_SUFFIX = ".mv.db";
 
@@ -56,6 +65,10 @@ public final class ProjectionDatabase {
             prepare(source);
             return source;
         } catch (RuntimeException failure) {
+            if (isUnavailable(failure)) {
+                // The writer's first attempt logs why.
+                return source;
+            }
             source.close();
             Path file = damagedFile(jdbcUrl, failure);
             if (file == null) {
@@ -91,6 +104,7 @@ public final class ProjectionDatabase {
         source.setPassword(password);
         source.setMaximumPoolSize(connectionsMax);
         source.setMinimumIdle(1);
+        source.setConnectionTimeout(CONNECTION_TIMEOUT_MS);
         source.setExceptionOverride(new ClosedDatabase());
         return source;
     }
@@ -115,6 +129,13 @@ public final class ProjectionDatabase {
         } catch (BadSqlGrammarException noSuchTable) {
             return 0;
         }
+    }
+
+    /** Not a wrong password or a missing driver, which no retry repairs. */
+    private static boolean isUnavailable(RuntimeException failure) {
+        return failure instanceof CannotGetJdbcConnectionException
+                && failure.getCause() instanceof SQLException sql
+                && UNAVAILABLE.matcher(String.valueOf(sql.getSQLState())).matches();
     }
 
     /** The H2 file that could not be read, if that is what went wrong. */

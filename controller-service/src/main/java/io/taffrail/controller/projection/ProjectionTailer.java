@@ -176,7 +176,7 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
             } catch (RuntimeException failure) {
                 if (!hasFailed) {
                     LOG.warn(
-                            "the projection cannot be written, and is tried again every {} ms: {}",
+                            "cannot write to the database of the projection (taffrail.controller.projection.jdbc-url); retrying every {} ms, and queries fail until then: {}",
                             RETRY_MS,
                             NestedExceptionUtils.getMostSpecificCause(failure).toString());
                 }

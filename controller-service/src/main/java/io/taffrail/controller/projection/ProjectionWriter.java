@@ -40,14 +40,15 @@ public final class ProjectionWriter {
     private final Runnable preparation;
     private final int historyEventsMax;
     private int writtenSinceTrim;
-    private boolean hasFailed;
+    private boolean mayLackTables = true;
 
     /** Up to where the tables stood after the last write. */
     private long writtenIndex;
 
     /**
-     * @param preparation makes the tables that are not there. It runs after a write that failed: a
-     *     database that was closed by the failure may have lost its youngest tables too
+     * @param preparation makes the tables that are not there. It runs before the first write, since
+     *     the database may have been down at the start, and after a write that failed: a database
+     *     that was closed by the failure may have lost its youngest tables too
      * @param historyEventsMax how many lines of history are kept
      */
     ProjectionWriter(
@@ -62,12 +63,12 @@ public final class ProjectionWriter {
     }
 
     void write(List<Change> batch, long nowMs) {
-        if (hasFailed) {
+        if (mayLackTables) {
             preparation.run();
         }
-        hasFailed = true;
+        mayLackTables = true;
         transactions.executeWithoutResult(_ -> writeAll(batch, nowMs));
-        hasFailed = false;
+        mayLackTables = false;
         writtenIndex = Math.max(writtenIndex, batch.getLast().after().appliedIndex());
     }
 

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
@@ -88,18 +87,8 @@ final class LeadershipTransfer {
         return furthest.map(LeadershipTransfer::peer);
     }
 
-    /** Has a successor remove this controller. It answers on a thread of its own. */
-    CompletableFuture<CommandReply> removeItself() {
-        return CompletableFuture.supplyAsync(
-                this::remove,
-                task ->
-                        Thread.ofPlatform()
-                                .daemon()
-                                .name("controller-" + config.nodeId() + "-leaves")
-                                .start(task));
-    }
-
-    private CommandReply remove() {
+    /** Has a successor remove this controller, and waits for that. */
+    CommandReply removeItself() {
         Optional<QuorumConfig.Peer> successor = handOver();
         if (successor.isEmpty()) {
             return Refused.because(

@@ -8,19 +8,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.io.CorruptedFileException;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Looks at a log's files before Ratis opens them. Ratis forgives an entry at the end of a log only
  * when the file ends with it; behind what a power loss leaves of one lie zeros, and it would give
- * the whole log up for damaged.
+ * the whole log up for damaged. It also takes an emptied or missing last file for a shorter log.
  */
 final class LogCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogCheck.class);
+
+    private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+).*");
+    private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.\\d+_(\\d+)");
+    private static final Pattern MEMBERS = Pattern.compile("raft-meta\\.conf");
 
     private final Path directory;
 
@@ -37,7 +44,10 @@ final class LogCheck {
      * @throws CorruptedFileException that names the file and the place, when anything else is wrong
      */
     void mend() throws IOException {
-        for (Path path : files()) {
+        long snapshotIndex =
+                files(SNAPSHOT).stream().mapToLong(path -> index(SNAPSHOT, path)).max().orElse(-1);
+        long lastIndex = snapshotIndex;
+        for (Path path : files(SEGMENT)) {
             LogFile file = LogFile.of(Files.readAllBytes(path));
             if (file.isTorn() && isWrittenTo(path)) {
                 cut(path, file.wholeBytes());
@@ -51,19 +61,59 @@ final class LogCheck {
                         "what begins at byte %d is not an entry with its checksum"
                                 .formatted(file.wholeBytes()));
             }
+            long firstIndex = index(SEGMENT, path);
+            if (file.entries() == 0 && firstIndex <= snapshotIndex) {
+                throw new CorruptedFileException(
+                        path.toFile(),
+                        "it is empty, but had at least the entries %d to %d"
+                                .formatted(firstIndex, snapshotIndex));
+            }
+            lastIndex = Math.max(lastIndex, firstIndex + file.entries() - 1);
+        }
+        requireAppliedEntry(lastIndex);
+    }
+
+    /**
+     * Every leader begins its term with an entry that lists the members. Ratis copies that entry to
+     * {@code raft-meta.conf} when it applies it, which is after it was synced to this log. Only a
+     * follower that stopped while it received a snapshot can have it earlier, and joins again.
+     */
+    private void requireAppliedEntry(long lastIndex) throws IOException {
+        for (Path path : files(MEMBERS)) {
+            long appliedIndex = appliedIndex(path);
+            if (lastIndex < appliedIndex) {
+                throw new CorruptedFileException(
+                        requireNonNull(path.getParent()).toFile(),
+                        "entry %d was applied, but the log ends at %d: its last file is truncated or missing"
+                                .formatted(appliedIndex, lastIndex));
+            }
         }
     }
 
-    private List<Path> files() throws IOException {
-        try (Stream<Path> all = Files.find(directory, 3, (path, _) -> isOfLog(path))) {
+    private static long appliedIndex(Path members) throws IOException {
+        try {
+            return LogEntryProto.parseFrom(Files.readAllBytes(members)).getIndex();
+        } catch (InvalidProtocolBufferException e) {
+            // Ratis ignores such a file too, and reads the members from the log.
+            return -1;
+        }
+    }
+
+    private static long index(Pattern name, Path path) {
+        return Long.parseLong(name.matcher(path.getFileName().toString()).replaceFirst("$1"));
+    }
+
+    private List<Path> files(Pattern name) throws IOException {
+        try (Stream<Path> all = Files.find(directory, 3, (path, _) -> isOfLog(path, name))) {
             return all.sorted().toList();
         }
     }
 
-    private boolean isOfLog(Path path) {
-        return requireNonNull(path.getParent()).endsWith("current")
-                && path.getFileName().toString().startsWith("log_")
-                && !directory.relativize(path).startsWith(JoinMarker.DAMAGED);
+    private boolean isOfLog(Path path, Pattern name) {
+        Path relative = directory.relativize(path);
+        return relative.getNameCount() == 3
+                && !relative.startsWith(JoinMarker.DAMAGED)
+                && name.matcher(path.getFileName().toString()).matches();
     }
 
     /** The others were synced when they were finished. */

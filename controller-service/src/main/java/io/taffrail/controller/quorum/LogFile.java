@@ -13,8 +13,9 @@ import java.util.zip.CRC32C;
  * @param bytes the whole file
  * @param wholeBytes how much of it is header, whole entries and nothing behind them but zeros;
  *     where the first thing that is none of these begins, or the file's length
+ * @param entries how many whole entries come before that
  */
-record LogFile(byte[] bytes, int wholeBytes) {
+record LogFile(byte[] bytes, int wholeBytes, int entries) {
 
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.UTF_8);
     private static final int CHECKSUM_BYTES = Integer.BYTES;
@@ -27,12 +28,14 @@ record LogFile(byte[] bytes, int wholeBytes) {
     static LogFile of(byte[] bytes) {
         int at = Math.min(HEADER.length, bytes.length);
         if (!Arrays.equals(bytes, 0, at, HEADER, 0, at)) {
-            return new LogFile(bytes, isZero(bytes, 0, bytes.length) ? bytes.length : 0);
+            return new LogFile(bytes, isZero(bytes, 0, bytes.length) ? bytes.length : 0, 0);
         }
-        for (int end = at; end != NO_ENTRY; end = endOfEntry(bytes, at)) {
+        int entries = 0;
+        for (int end = endOfEntry(bytes, at); end != NO_ENTRY; end = endOfEntry(bytes, at)) {
             at = end;
+            entries++;
         }
-        return new LogFile(bytes, isZero(bytes, at, bytes.length) ? bytes.length : at);
+        return new LogFile(bytes, isZero(bytes, at, bytes.length) ? bytes.length : at, entries);
     }
 
     boolean isWhole() {

@@ -119,7 +119,7 @@ public final class RatisMetadataLog implements MetadataLog {
         RaftServer raft = builder.build();
         server = raft;
         var transfer = new LeadershipTransfer(config, raft);
-        voters = new RatisVoters(raft, transfer);
+        voters = new RatisVoters(config, raft, transfer);
         raft.start();
         if (!config.isAlone()) {
             var auditing = new VoterAudit(config, raft, transfer, clock);

@@ -27,12 +27,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class RatisVoters {
 
+    private final QuorumConfig config;
     private final RaftServer server;
     private final LeadershipTransfer transfer;
     private final ClientId clientId = ClientId.randomId();
     private long callId;
 
-    RatisVoters(RaftServer server, LeadershipTransfer transfer) {
+    RatisVoters(QuorumConfig config, RaftServer server, LeadershipTransfer transfer) {
+        this.config = config;
         this.server = server;
         this.transfer = transfer;
     }
@@ -51,10 +53,49 @@ final class RatisVoters {
         if (objection.isPresent()) {
             return CompletableFuture.completedFuture(objection.get());
         }
-        boolean isOwn = change.id() == RatisNames.id(server.getId());
-        if (change instanceof VoterChange.Remove && isOwn) {
-            return transfer.removeItself();
+        if (change instanceof VoterChange.Add) {
+            return submit(change, present);
         }
+        // It waits for other controllers, so it has a thread of its own.
+        return CompletableFuture.supplyAsync(
+                () -> remove(change, present),
+                task -> Thread.ofPlatform().daemon().name("voter-removal").start(task));
+    }
+
+    /**
+     * Ratis uses the new members as soon as the change is in the log. Without a majority of them it
+     * can neither commit the change nor take it back, and no leader is elected again.
+     */
+    private CommandReply remove(VoterChange change, List<QuorumConfig.Peer> present) {
+        List<QuorumConfig.Peer> remaining = changed(change, present);
+        int needed = remaining.size() / 2 + 1;
+        List<Integer> live;
+        try (var probe = new PeerProbe(remaining, config.keys())) {
+            live =
+                    remaining.stream()
+                            .map(QuorumConfig.Peer::id)
+                            .filter(id -> id == config.nodeId() || probe.logEnd(id).isPresent())
+                            .limit(needed)
+                            .toList();
+        } catch (IOException e) {
+            return unknownOutcome(change, e);
+        }
+        if (live.size() < needed) {
+            return Refused.because(
+                    Rejection.INVALID_REQUEST,
+                    "controller %d cannot be removed: of the remaining voters %s only %s respond, and a majority is %d. Start the others or remove them first",
+                    change.id(),
+                    remaining.stream().map(QuorumConfig.Peer::id).toList(),
+                    live,
+                    needed);
+        }
+        return change.id() == config.nodeId()
+                ? transfer.removeItself()
+                : submit(change, present).join();
+    }
+
+    private CompletableFuture<CommandReply> submit(
+            VoterChange change, List<QuorumConfig.Peer> present) {
         try {
             return server.setConfigurationAsync(request(present, changed(change, present)))
                     .handle((reply, failure) -> reply(change, reply, failure));

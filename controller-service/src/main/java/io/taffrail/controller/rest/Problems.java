@@ -31,15 +31,18 @@ public class Problems {
                                 type == null ? "that is asked for" : type.getSimpleName()));
     }
 
-    /** Such as on a full disk; the controller's work does not need its database. */
+    /**
+     * Such as on a full disk or while its server is down; the controller's work does not need its
+     * database.
+     */
     @ExceptionHandler({DataAccessException.class, TransactionException.class})
     ProblemDetail onDatabase(NestedRuntimeException failure) {
         var problem =
                 ProblemDetail.forStatusAndDetail(
                         HttpStatus.SERVICE_UNAVAILABLE,
-                        "the database of this controller's view fails: "
+                        "the database of this controller is unavailable: "
                                 + failure.getMostSpecificCause().getMessage()
-                                + "; see to its disk, and ask another controller meanwhile");
+                                + "; check its server and disk, and query another controller meanwhile");
         problem.setTitle("The view of the metadata cannot be read");
         return problem;
     }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.taffrail.controller.ControllerNode;
 import io.taffrail.controller.api.TestNode;
+import io.taffrail.controller.projection.PostgresServer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -27,6 +29,8 @@ import tools.jackson.databind.json.JsonMapper;
 class ControllerApplicationTest {
 
     private static final JsonMapper JSON = JsonMapper.shared();
+
+    @RegisterExtension static final PostgresServer POSTGRES = new PostgresServer();
 
     @TempDir Path directory;
     private final HttpClient http = HttpClient.newHttpClient();
@@ -105,6 +109,29 @@ class ControllerApplicationTest {
                             () -> assertThat(get(app, "partitions").at("/total")).hasToString("2"));
         }
         assertThat(directory.resolve("projection.mv.db.damaged")).exists();
+    }
+
+    @Test
+    void aControllerWorksWhileItsDatabaseServerIsDownAndFillsItLater() throws Exception {
+        POSTGRES.stop();
+        try (var app =
+                        start(
+                                "--taffrail.controller.projection.jdbc-url=" + POSTGRES.url(),
+                                "--taffrail.controller.projection.user=" + POSTGRES.user());
+                var broker = TestNode.broker(0, app.getBean(ControllerNode.class).port())) {
+            broker.createTopic("invoices", 4, 1);
+            assertThat(fetch(app, "/actuator/health").statusCode()).isEqualTo(200);
+            HttpResponse<String> query = fetch(app, "/controller/v1/partitions");
+            assertThat(query.statusCode()).as(query.body()).isEqualTo(503);
+            assertThat(query.body()).contains("database of this controller is unavailable");
+
+            POSTGRES.start();
+
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(
+                            () -> assertThat(get(app, "partitions").at("/total")).hasToString("4"));
+            assertThat(get(app, "events?kind=TOPIC_CREATED").at("/total").asInt()).isOne();
+        }
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.util.FileSystemUtils;
 
 /** Debian's PostgreSQL, on loopback, for the tests of one class. It does not run as root. */
-final class PostgresServer implements BeforeAllCallback, AfterAllCallback {
+public final class PostgresServer implements BeforeAllCallback, AfterAllCallback {
 
     private static final Path INSTALLED = Path.of("/usr/lib/postgresql");
     private static final String USER = "postgres";
@@ -25,7 +25,7 @@ final class PostgresServer implements BeforeAllCallback, AfterAllCallback {
     private final Path directory;
     private final int port;
 
-    PostgresServer() {
+    public PostgresServer() {
         try {
             directory = Files.createTempDirectory("postgres");
             try (var free = new ServerSocket(0)) {
@@ -43,6 +43,11 @@ final class PostgresServer implements BeforeAllCallback, AfterAllCallback {
         }
         Path data = directory.resolve("data");
         asUser("initdb", "-D", data.toString(), "-U", USER, "-A", "trust", "--no-sync");
+        start();
+    }
+
+    public void start() throws Exception {
+        Path data = directory.resolve("data");
         asUser(
                 "pg_ctl",
                 "-D",
@@ -57,15 +62,21 @@ final class PostgresServer implements BeforeAllCallback, AfterAllCallback {
 
     @Override
     public void afterAll(ExtensionContext context) throws Exception {
-        asUser("pg_ctl", "-D", directory.resolve("data").toString(), "-m", "immediate", "stop");
+        if (Files.exists(directory.resolve("data/postmaster.pid"))) {
+            stop();
+        }
         FileSystemUtils.deleteRecursively(directory);
     }
 
-    String url() {
+    public void stop() throws Exception {
+        asUser("pg_ctl", "-D", directory.resolve("data").toString(), "-m", "immediate", "stop");
+    }
+
+    public String url() {
         return "jdbc:postgresql://127.0.0.1:" + port + "/postgres";
     }
 
-    String user() {
+    public String user() {
         return USER;
     }
 

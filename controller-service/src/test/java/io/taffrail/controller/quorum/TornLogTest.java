@@ -67,6 +67,29 @@ class TornLogTest {
                 .hasMessageContaining("put a copy of the directory there that is whole");
     }
 
+    @Test
+    void anEmptiedOrMissingLastFileIsDamage() throws Exception {
+        Path left = leftByAPowerLoss();
+        Path file = last(left);
+        Files.write(file, new byte[0]);
+        assertThatThrownBy(() -> open(left)).hasMessageContaining("truncated or missing");
+
+        Files.delete(file);
+        assertThatThrownBy(() -> open(left)).hasMessageContaining("truncated or missing");
+    }
+
+    @Test
+    void anEmptiedLastFileIsDamageAfterASnapshotToo() throws Exception {
+        Path left = leftByAPowerLoss();
+        open(left).close();
+        Path file = last(left);
+        Files.write(file, new byte[4_096]);
+
+        assertThatThrownBy(() -> open(left))
+                .hasMessageContaining(file.toString())
+                .hasMessageContaining("it is empty");
+    }
+
     /** A log as it is on the disk while its controller runs; its last command is a long one. */
     private Path leftByAPowerLoss() throws Exception {
         Path metadata = directory.resolve("metadata");

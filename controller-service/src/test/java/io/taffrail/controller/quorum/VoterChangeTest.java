@@ -116,6 +116,25 @@ class VoterChangeTest {
     }
 
     @Test
+    void aRemovalThatLeavesNoLiveMajorityIsRejected() throws Exception {
+        try (var controllers = new ThreeControllers(directory, 10_000).startAll()) {
+            controllers.foundWithABroker();
+            int stopped = controllers.follower();
+            controllers.stop(stopped);
+
+            for (int live : List.of(controllers.leaderId(), controllers.follower())) {
+                var rejected = (Refused) change(controllers, new VoterChange.Remove(live));
+                assertThat(rejected.rejected().reason()).isEqualTo(Rejection.INVALID_REQUEST);
+                assertThat(rejected.rejected().message()).contains("a majority is 2");
+            }
+
+            assertThat(change(controllers, new VoterChange.Remove(stopped)))
+                    .isEqualTo(new Accepted());
+            controllers.createTopic("with-two-voters");
+        }
+    }
+
+    @Test
     void whatMakesNoSenseIsRefused() throws Exception {
         try (var controllers = new ThreeControllers(directory, 10_000).startAll()) {
             controllers.foundWithABroker();

@@ -55,9 +55,9 @@ final class LogSync {
     }
 
     /**
-     * Recovery reads the log start offset from the first line of the epoch checkpoint. A log without
-     * records may have no epoch: it gets a line for epoch 0, which recovery drops like every epoch
-     * without a record.
+     * Recovery reads the log start offset from the first line of the epoch checkpoint. A log
+     * without records may have no epoch: it gets a line for epoch 0, which recovery drops like
+     * every epoch without a record.
      */
     private LeaderEpochs checkpoint() {
         long start = state.logStartOffset;
