@@ -1,5 +1,6 @@
 package io.taffrail.broker.storage.validation;
 
+import io.taffrail.broker.storage.HeapLimits;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.RecordCheck;
 import io.taffrail.broker.storage.RecordCheck.Verdict;
@@ -28,13 +29,24 @@ public final class BatchValidator {
     private static final int RECORD_BYTES_MAX = 64 << 20;
 
     private final BatchHeader header = new BatchHeader();
-    private final BatchReader reader = new BatchReader(RECORD_BYTES_MAX, DECOMPRESSED_BYTES_MAX);
+    private final HeapLimits heap;
+    private final BatchReader reader;
 
     private final BatchRecompressor recompressor = new BatchRecompressor();
 
     private long maxTimestamp;
     private int maxTimestampDelta;
     private @Nullable RecordFaults faults;
+
+    public BatchValidator() {
+        this(HeapLimits.OF_PROCESS);
+    }
+
+    BatchValidator(HeapLimits heap) {
+        this.heap = heap;
+        this.reader =
+                new BatchReader(RECORD_BYTES_MAX, DECOMPRESSED_BYTES_MAX, heap.decompressedBytes());
+    }
 
     /**
      * Judges the batch in the buffer, and gives it its time where the topic's type is
@@ -100,7 +112,7 @@ public final class BatchValidator {
         return validateFields(origin);
     }
 
-    private static @Nullable Rejected validateSize(int sizeBytes, LogConfig config) {
+    private @Nullable Rejected validateSize(int sizeBytes, LogConfig config) {
         if (sizeBytes > config.maxMessageBytes()) {
             return new Rejected(
                     Rejection.MESSAGE_TOO_LARGE,
@@ -109,6 +121,12 @@ public final class BatchValidator {
                             + " bytes is over max.message.bytes "
                             + config.maxMessageBytes()
                             + ": raise it on the topic, or send smaller batches");
+        }
+        if (config.isCompacted() && sizeBytes > heap.appendedBatchBytes()) {
+            return new Rejected(
+                    Rejection.MESSAGE_TOO_LARGE,
+                    "a batch of %d bytes is over the %d that this broker can compact in its heap: raise TAFFRAIL_HEAP, or send smaller batches"
+                            .formatted(sizeBytes, heap.appendedBatchBytes()));
         }
         if (sizeBytes > config.segmentBytes()) {
             return new Rejected(
@@ -269,6 +287,9 @@ public final class BatchValidator {
             return batch;
         }
         int sizeBytesMax = Math.min(config.maxMessageBytes(), config.segmentBytes());
+        if (config.isCompacted()) {
+            sizeBytesMax = (int) Math.min(sizeBytesMax, heap.appendedBatchBytes());
+        }
         try {
             return recompressor.recompress(batch, wanted, sizeBytesMax);
         } catch (CorruptBatchException e) {
@@ -284,7 +305,11 @@ public final class BatchValidator {
                         + config.maxMessageBytes()
                         + " or segment.bytes "
                         + config.segmentBytes()
-                        + ": raise them on the topic, or send smaller batches");
+                        + ": raise them on the topic, or send smaller batches"
+                        + (config.isCompacted()
+                                ? "; on a compacted topic TAFFRAIL_HEAP also limits it, to "
+                                        + heap.appendedBatchBytes()
+                                : ""));
     }
 
     /** The newest timestamp of the batch that was validated last. */

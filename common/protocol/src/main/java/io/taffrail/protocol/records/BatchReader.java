@@ -3,6 +3,7 @@ package io.taffrail.protocol.records;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import org.apache.kafka.common.utils.BufferSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,11 @@ import org.jspecify.annotations.Nullable;
 public final class BatchReader implements AutoCloseable {
 
     private static final int WINDOW_BYTES = 64 * 1024;
+
+    /** A larger window is released at the end of its batch. */
+    private static final int KEPT_WINDOW_BYTES_MAX = 1 << 20;
+
+    private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
     private static final int VARINT_BYTES_MAX = 5;
     private static final int VARLONG_BYTES_MAX = 10;
 
@@ -27,11 +33,12 @@ public final class BatchReader implements AutoCloseable {
 
     private final int recordBytesMax;
     private final long decompressedBytesMax;
+    private final int bufferedBytesMax;
     private final BufferSupplier codecBuffers = BufferSupplier.create();
     private final BatchHeader header = new BatchHeader();
 
     private @Nullable ByteBuffer ownWindow;
-    private ByteBuffer window = ByteBuffer.allocate(0);
+    private ByteBuffer window = EMPTY;
     private int at;
     private int limit;
     private @Nullable InputStream stream;
@@ -60,6 +67,14 @@ public final class BatchReader implements AutoCloseable {
      * @param decompressedBytesMax the most that one batch may unpack to
      */
     public BatchReader(int recordBytesMax, long decompressedBytesMax) {
+        this(recordBytesMax, decompressedBytesMax, Integer.MAX_VALUE);
+    }
+
+    /**
+     * @param bufferedBytesMax the longest compressed record or snappy block that fits into the heap
+     */
+    public BatchReader(int recordBytesMax, long decompressedBytesMax, int bufferedBytesMax) {
+        this.bufferedBytesMax = bufferedBytesMax;
         this.recordBytesMax = recordBytesMax;
         this.decompressedBytesMax = decompressedBytesMax;
     }
@@ -103,7 +118,7 @@ public final class BatchReader implements AutoCloseable {
                     "compression " + header.compressionId() + " is not one of 0 to 4");
         }
         if (codec == Compression.SNAPPY) {
-            SnappyFrames.check(body, decompressedBytesMax);
+            SnappyFrames.check(body, decompressedBytesMax, bufferedBytesMax);
         }
         try {
             stream = codec.decompress(body, codecBuffers);
@@ -137,6 +152,9 @@ public final class BatchReader implements AutoCloseable {
         int length = varint(limit);
         if (length < RECORD_BYTES_MIN - 1 || length > recordBytesMax) {
             throw corrupt("record length " + length + " is not within 6 and " + recordBytesMax);
+        }
+        if (stream != null && length > bufferedBytesMax) {
+            throw CorruptBatchException.tooLarge("record " + recordsRead, length, bufferedBytesMax);
         }
         if (available(length) < length) {
             throw corrupt("record length " + length + " goes beyond the batch");
@@ -228,29 +246,27 @@ public final class BatchReader implements AutoCloseable {
         if (limit - at >= wanted || stream == null) {
             return limit - at;
         }
-        ByteBuffer own = window;
-        byte[] bytes = own.array();
         int kept = limit - at;
-        if (wanted > bytes.length) {
-            byte[] larger = new byte[Math.max(wanted, 2 * bytes.length)];
-            System.arraycopy(bytes, at, larger, 0, kept);
-            bytes = larger;
-            own = ByteBuffer.wrap(larger);
-            ownWindow = own;
-            window = own;
+        if (wanted > window.capacity()) {
+            byte[] unread = Arrays.copyOfRange(window.array(), at, limit);
+            // The old window and the new one may not both fit into the heap.
+            window = EMPTY;
+            ownWindow = null;
+            window = ByteBuffer.wrap(Arrays.copyOf(unread, wanted));
+            ownWindow = window;
         } else {
-            System.arraycopy(bytes, at, bytes, 0, kept);
+            System.arraycopy(window.array(), at, window.array(), 0, kept);
         }
         at = 0;
         limit = kept;
-        fill(stream, bytes, wanted);
+        fill(stream, window.array(), wanted);
         return limit;
     }
 
     private void fill(InputStream from, byte[] bytes, int wanted) throws CorruptBatchException {
         try {
             while (limit < wanted) {
-                int count = from.read(bytes, limit, bytes.length - limit);
+                int count = from.read(bytes, limit, Math.max(wanted, WINDOW_BYTES) - limit);
                 if (count < 0) {
                     return;
                 }
@@ -370,6 +386,10 @@ public final class BatchReader implements AutoCloseable {
                 // It reads from memory, and what it held goes with it.
             }
             stream = null;
+        }
+        if (ownWindow != null && ownWindow.capacity() > KEPT_WINDOW_BYTES_MAX) {
+            ownWindow = null;
+            window = EMPTY;
         }
     }
 

@@ -100,7 +100,12 @@ public final class BatchSieve implements AutoCloseable {
             throw new CorruptBatchException(
                     "compression " + header.compressionId() + " is not one of 0 to 4");
         }
-        var target = new ByteBufferOutputStream(Math.max(512, header.sizeInBytes()));
+        // With room for longer timestamps: growing would hold a large batch once more.
+        long roomBytes =
+                Math.min((long) Varint.BYTES_MAX * recordsKept(), header.sizeInBytes() / 2);
+        var target =
+                new ByteBufferOutputStream(
+                        Math.toIntExact(512L + header.sizeInBytes() + roomBytes));
         target.write(batch.slice(position, BatchHeader.SIZE_BYTES));
         try (OutputStream packing = codec.compress(target)) {
             reader.open(batch, position);

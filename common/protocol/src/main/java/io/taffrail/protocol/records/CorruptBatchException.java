@@ -11,4 +11,10 @@ public final class CorruptBatchException extends Exception {
     CorruptBatchException(String message, Throwable cause) {
         super(message, cause);
     }
+
+    static CorruptBatchException tooLarge(String what, long sizeBytes, int bytesMax) {
+        return new CorruptBatchException(
+                "%s decompresses to %d bytes, and the broker's heap allows %d: raise TAFFRAIL_HEAP, or send smaller records and batches"
+                        .formatted(what, sizeBytes, bytesMax));
+    }
 }

@@ -153,7 +153,7 @@ public final class MessageSetReader {
             throw new CorruptBatchException("a compressed message has no value");
         }
         if (codec == Compression.SNAPPY) {
-            SnappyFrames.check(packed, unpackedBytesMax);
+            SnappyFrames.check(packed, unpackedBytesMax, Integer.MAX_VALUE);
         }
         try (InputStream stream = codec.decompress(packed, magic, codecBuffers)) {
             byte[] prefix = stream.readNBytes(PREFIX_BYTES);

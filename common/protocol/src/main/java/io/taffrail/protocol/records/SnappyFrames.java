@@ -17,7 +17,8 @@ final class SnappyFrames {
 
     private SnappyFrames() {}
 
-    static void check(ByteBuffer body, long unpackedBytesMax) throws CorruptBatchException {
+    static void check(ByteBuffer body, long unpackedBytesMax, int blockBytesMax)
+            throws CorruptBatchException {
         boolean isFramed = body.limit() >= STREAM_HEADER_BYTES && body.getLong(0) == MAGIC;
         long unpackedBytes = 0;
         int at = isFramed ? STREAM_HEADER_BYTES : 0;
@@ -34,12 +35,16 @@ final class SnappyFrames {
                             "snappy chunk length " + chunkBytes + " goes beyond the batch");
                 }
             }
-            unpackedBytes += unpackedLength(body, at, at + chunkBytes);
+            long blockBytes = unpackedLength(body, at, at + chunkBytes);
+            unpackedBytes += blockBytes;
             if (unpackedBytes > unpackedBytesMax) {
                 throw new CorruptBatchException(
                         "the batch unpacks to more than "
                                 + unpackedBytesMax
                                 + " bytes: send smaller batches");
+            }
+            if (blockBytes > blockBytesMax) {
+                throw CorruptBatchException.tooLarge("a snappy block", blockBytes, blockBytesMax);
             }
             at += chunkBytes;
         }
