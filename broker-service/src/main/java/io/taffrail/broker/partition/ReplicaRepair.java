@@ -4,6 +4,7 @@ import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.log.Compactions;
 import io.taffrail.broker.storage.log.Inspection;
 import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.broker.storage.log.RewritePlan;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -138,8 +138,11 @@ final class ReplicaRepair {
             rewrite(at);
             return;
         }
+        // The log may start inside the damaged batch.
+        PartitionView view = published.view();
+        long offset = Math.max(at.offset(), view == null ? 0 : view.log().logStartOffset());
         ports.peers()
-                .read(peer, id, begunInEpoch, at.offset())
+                .read(peer, id, begunInEpoch, offset)
                 .whenComplete((batches, failure) ->
                         loop.execute(() -> {
                             if (batches == null || !take(at, batches)) {
@@ -151,24 +154,24 @@ final class ReplicaRepair {
     /** Nothing fits where the damage is; in a compacted log whole segments can be replaced. */
     private void rewrite(Inspection at) {
         Compactions compactions = compactionsOfThisEpoch();
-        try {
-            List<Inspection> parts = compactions == null ? List.of() : compactions.toRewrite(at);
-            if (parts.isEmpty()) {
-                giveUp("no other replica that answers has offset " + at.offset() + " whole");
-                return;
-            }
+        RewritePlan plan =
+                compactions == null || peers().isEmpty() ? null : compactions.planRewrite(at);
+        if (plan == null) {
+            giveUp("no other replica that answers has offset " + at.offset() + " whole");
+        } else if (!assigned.get().isr().contains(ports.localId())) {
+            // It could take a value whose tombstone its leader has dropped and will never send.
+            giveUp("a compacted log is repaired when the replica is in sync again");
+        } else {
             new SegmentRecovery(
                             loop,
                             this::compactionsOfThisEpoch,
-                            parts,
+                            plan,
                             peers(),
                             (peer, offset) ->
                                     ports.peers().readEnded(peer, id, begunInEpoch, offset),
                             ports.clock()::nowMs,
                             this::onRewritten)
                     .goOn();
-        } catch (IOException e) {
-            giveUp("cannot be read: " + e.getMessage());
         }
     }
 
@@ -178,10 +181,11 @@ final class ReplicaRepair {
     }
 
     private void onRewritten(@Nullable String failure) {
+        // A failed attempt may have rolled the log, too.
+        onReplaced.run();
         if (failure == null) {
             told.clear();
             LOG.warn("{}: wrote a damaged segment anew from other replicas", id);
-            onReplaced.run();
             isUnderWay = false;
         } else {
             giveUp(failure);

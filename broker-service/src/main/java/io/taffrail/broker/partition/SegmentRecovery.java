@@ -2,6 +2,7 @@ package io.taffrail.broker.partition;
 
 import io.taffrail.broker.storage.log.Compactions;
 import io.taffrail.broker.storage.log.Inspection;
+import io.taffrail.broker.storage.log.RewritePlan;
 import io.taffrail.broker.storage.log.SegmentRewrite;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -16,22 +18,25 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes damaged segments of a compacted log anew with what other replicas have, a little in each
- * turn of the partition's loop. They take their places when all are complete, the oldest first: a
- * crash before the last leaves damage, which begins this again.
+ * Replaces the segments of a {@link RewritePlan} with the copy of another replica, a little in each
+ * turn of the partition's loop. All come from one replica; if that fails, the next one supplies all
+ * of them. They take their places when all are complete.
  */
 final class SegmentRecovery {
 
     private static final int TURN_BYTES = 1 << 20;
+    private static final int TURN_BATCHES = 1_000;
 
     private final Loop loop;
     private final Supplier<@Nullable Compactions> log;
-    private final Deque<Inspection> left;
-    private final Collection<Integer> peers;
+    private final RewritePlan plan;
+    private final Deque<Integer> peers;
     private final Reading reading;
     private final LongSupplier nowMs;
     private final Consumer<@Nullable String> done;
     private final Deque<SegmentRewrite> complete = new ArrayDeque<>();
+    private final Deque<Inspection> left = new ArrayDeque<>();
+    private List<Inspection> parts = List.of();
     private @Nullable SegmentRewrite current;
 
     /** Asks a replica for what it has from an offset on. */
@@ -41,22 +46,21 @@ final class SegmentRecovery {
 
     /**
      * @param log null when it is gone, or may have been cut
-     * @param parts what to write anew, in that order
-     * @param peers whom to ask, the best first
+     * @param peers whom to ask, the best first; at least one
      * @param done told why it was in vain, or null
      */
     SegmentRecovery(
             Loop loop,
             Supplier<@Nullable Compactions> log,
-            Collection<Inspection> parts,
+            RewritePlan plan,
             Collection<Integer> peers,
             Reading reading,
             LongSupplier nowMs,
             Consumer<@Nullable String> done) {
         this.loop = loop;
         this.log = log;
-        this.left = new ArrayDeque<>(parts);
-        this.peers = peers;
+        this.plan = plan;
+        this.peers = new ArrayDeque<>(peers);
         this.reading = reading;
         this.nowMs = nowMs;
         this.done = done;
@@ -65,13 +69,15 @@ final class SegmentRecovery {
     /** On the loop. */
     void goOn() {
         Compactions compactions = log.get();
-        if (compactions == null) {
+        if (compactions == null || plan.isCancelled()) {
             fail("the log has changed meanwhile");
             return;
         }
         try {
             SegmentRewrite now = current;
-            if (now != null) {
+            if (parts.isEmpty()) {
+                plan(compactions);
+            } else if (now != null) {
                 goOn(now);
             } else if (left.isEmpty()) {
                 place(compactions);
@@ -88,6 +94,18 @@ final class SegmentRecovery {
         }
     }
 
+    private void plan(Compactions compactions) throws IOException {
+        if (plan.search(TURN_BATCHES)) {
+            parts = compactions.toRewrite(plan);
+            if (parts.isEmpty()) {
+                fail("a segment that must be replaced is not closed yet");
+                return;
+            }
+            left.addAll(parts);
+        }
+        loop.execute(this::goOn);
+    }
+
     private void goOn(SegmentRewrite now) throws IOException {
         if (now.copyOwn(TURN_BYTES)) {
             loop.execute(this::goOn);
@@ -97,36 +115,40 @@ final class SegmentRecovery {
             current = null;
             loop.execute(this::goOn);
         } else {
-            ask(now, new ArrayDeque<>(peers));
+            ask(now);
         }
     }
 
     private void place(Compactions compactions) throws IOException {
-        while (!complete.isEmpty()) {
-            if (!compactions.place(complete.element(), nowMs.getAsLong())) {
-                fail("the log has changed meanwhile");
-                return;
-            }
-            complete.remove();
+        if (compactions.place(plan, complete, nowMs.getAsLong())) {
+            done.accept(null);
+        } else {
+            fail("the log has changed meanwhile");
         }
-        done.accept(null);
     }
 
-    private void ask(SegmentRewrite now, Deque<Integer> others) {
-        Integer peer = others.poll();
-        if (peer == null) {
-            fail("no other replica that answers has offset " + now.nextOffset());
-            return;
-        }
-        reading.read(peer, now.nextOffset())
+    private void ask(SegmentRewrite now) {
+        reading.read(peers.element(), now.nextOffset())
                 .whenComplete((batches, failure) ->
                         loop.execute(() -> {
                             if (batches != null && take(now, batches)) {
                                 goOn();
                             } else {
-                                ask(now, others);
+                                tryNextPeer(now.nextOffset());
                             }
                         }));
+    }
+
+    private void tryNextPeer(long missingOffset) {
+        peers.remove();
+        if (peers.isEmpty()) {
+            fail("no other replica that answers has offset " + missingOffset);
+            return;
+        }
+        drop();
+        left.clear();
+        left.addAll(parts);
+        goOn();
     }
 
     private static boolean take(SegmentRewrite now, ByteBuffer batches) {
@@ -138,6 +160,11 @@ final class SegmentRecovery {
     }
 
     private void fail(String why) {
+        drop();
+        done.accept(why);
+    }
+
+    private void drop() {
         SegmentRewrite unfinished = current;
         if (unfinished != null) {
             complete.push(unfinished);
@@ -149,6 +176,7 @@ final class SegmentRecovery {
         } catch (IOException e) {
             // The next start removes what is left.
         }
-        done.accept(why);
+        complete.clear();
+        current = null;
     }
 }

@@ -10,6 +10,9 @@ import java.io.IOException;
 public interface BeforeCut {
     void lowerRecoveryPoint(long offset) throws IOException;
 
+    /** Lowers only the offset up to which the log counts as compacted; durable on return. */
+    void lowerCleanOffset(long offset) throws IOException;
+
     /** Has the journal alone forget the log as it is now; any thread. */
     void forgetLog() throws IOException;
 }

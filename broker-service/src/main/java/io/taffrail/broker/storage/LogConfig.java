@@ -77,6 +77,21 @@ public record LogConfig(
         return flushMessages == 1;
     }
 
+    /** Whether {@code max.compaction.lag.ms} applies. */
+    public boolean hasCompactionDeadline() {
+        return isCompacted && compaction.lagMaxMs() < Long.MAX_VALUE;
+    }
+
+    /**
+     * The age at which a segment rolls. Jitter takes off at most half of it.
+     *
+     * @param seed chooses the jitter
+     */
+    public long rollMs(long seed) {
+        long ageMs = isCompacted ? Math.min(segmentMs, compaction.lagMaxMs()) : segmentMs;
+        return ageMs - Math.floorMod(seed, Math.max(1, Math.min(segmentJitterMs, ageMs / 2)));
+    }
+
     public LogConfig withSegmentBytes(int bytes) {
         return change().segmentBytes(bytes).done();
     }

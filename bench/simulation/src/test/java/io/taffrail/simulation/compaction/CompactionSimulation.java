@@ -236,7 +236,7 @@ public final class CompactionSimulation {
             }
             case END -> {
                 log.compactions().end(compaction, nowMs);
-                mark(Event.COMPACTED);
+                mark(compaction.isCancelled() ? Event.OUTDATED : Event.COMPACTED);
             }
         }
         compaction.close();

@@ -1,5 +1,7 @@
 package io.taffrail.broker.storage.compact;
 
+import io.taffrail.broker.storage.HeapLimits;
+
 /**
  * What one compaction may take.
  *
@@ -7,4 +9,9 @@ package io.taffrail.broker.storage.compact;
  * @param fillMax how full that memory may become, as a share below 1
  * @param ioBytes how many bytes are read or written at once
  */
-public record CompactionLimits(long keyBytes, double fillMax, int ioBytes) {}
+public record CompactionLimits(long keyBytes, double fillMax, int ioBytes, HeapLimits heap) {
+
+    public CompactionLimits(long keyBytes, double fillMax, int ioBytes) {
+        this(keyBytes, fillMax, ioBytes, HeapLimits.OF_PROCESS);
+    }
+}

@@ -90,7 +90,7 @@ public final class KeptRecords implements AutoCloseable {
         } else if (isAborted) {
             recordsRead += header.recordCount();
             dropRecords();
-        } else if (header.nextOffset() > readUpToOffset) {
+        } else if (header.baseOffset() >= readUpToOffset) {
             // Keys from there on are not all known, so that nothing can be said of these records.
             recordsRead += header.recordCount();
             recordsKept += header.recordCount();
@@ -149,13 +149,15 @@ public final class KeptRecords implements AutoCloseable {
 
     private void sieve(ByteBuffer buffer, int position) throws IOException, CorruptBatchException {
         boolean isDated = header.hasDeleteHorizon();
-        mayDropTombstones = isDated && isOverdue();
+        // A tombstone behind the keys that were read may still have its value in the log.
+        boolean isRead = header.nextOffset() <= readUpToOffset;
+        mayDropTombstones = isRead && isDated && isOverdue();
         sieve.sieve(buffer, position, choice);
         recordsRead += sieve.recordsRead();
         recordsKept += sieve.recordsKept();
         if (sieve.recordsKept() == 0) {
             dropRecords();
-        } else if (sieve.hasTombstones() && !isDated) {
+        } else if (isRead && sieve.hasTombstones() && !isDated) {
             hasChanged = true;
             giveRecords(sieve.rewritten(buffer, position, horizonMs()), 0);
         } else if (sieve.recordsKept() < sieve.recordsRead()) {

@@ -8,6 +8,7 @@ import io.taffrail.broker.storage.read.AbortedBatches;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.segment.SegmentBatches;
 import io.taffrail.kernel.disk.Disk;
+import io.taffrail.kernel.fault.Invariant;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
@@ -17,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +38,7 @@ public final class LogCompaction implements AutoCloseable {
         STEP,
         /** {@code Compactions.replace}, on the log's loop, and then another step. */
         REPLACE,
-        /** {@code Compactions.end}, on the log's loop. */
+        /** {@code Compactions.end}, on the log's loop; also when the compaction is cancelled. */
         END
     }
 
@@ -48,7 +50,7 @@ public final class LogCompaction implements AutoCloseable {
      * @param aborted tells which batches go, whatever keys they have
      * @param lastOffsets where the last batch of each producer ends, as far as that is remembered;
      *     the batches of the dirty part tell the rest
-     * @param cuts how often the log had been cut
+     * @param isCancelled whether the log or its settings have changed so that the plan is void
      */
     public record Plan(
             Disk disk,
@@ -61,7 +63,7 @@ public final class LogCompaction implements AutoCloseable {
             Map<Long, Long> lastOffsets,
             Tombstones tombstones,
             LogConfig config,
-            int cuts) {}
+            BooleanSupplier isCancelled) {}
 
     /** Segments that are to go, and what takes their place. */
     public record Ready(List<Segment> old, long endOffset, NewSegment with) {}
@@ -74,6 +76,7 @@ public final class LogCompaction implements AutoCloseable {
 
     private final Plan plan;
     private final int stepBytes;
+    private final long batchBytesMax;
     private final ByteBuffer readBuffer;
     private final ByteBuffer writeBuffer;
     private final KeyOffsets keys;
@@ -92,6 +95,9 @@ public final class LogCompaction implements AutoCloseable {
     private @Nullable Ready ready;
     private boolean isJournalForgotten;
 
+    /** How many segments of the plan are no longer pinned. */
+    private int unpinned;
+
     private long bytesRead;
     private long bytesWritten;
     private long savedBytes;
@@ -99,6 +105,7 @@ public final class LogCompaction implements AutoCloseable {
     public LogCompaction(Plan plan, CompactionLimits limits) {
         this.plan = plan;
         this.stepBytes = Math.max(limits.ioBytes(), 4096);
+        this.batchBytesMax = limits.heap().compactedBatchBytes();
         this.readBuffer = ByteBuffer.allocate(stepBytes);
         this.writeBuffer = ByteBuffer.allocate(stepBytes);
         DirtyPart dirty = plan.dirty();
@@ -109,6 +116,7 @@ public final class LogCompaction implements AutoCloseable {
         while (plan.closed().get(slot).endOffset() <= dirty.fromOffset()) {
             slot++;
         }
+        plan.segments().forEach(Segment::pin);
     }
 
     /**
@@ -118,8 +126,17 @@ public final class LogCompaction implements AutoCloseable {
      * @throws IOException when the compaction cannot go on; it is to be closed then
      */
     public Next step() throws IOException {
+        if (isCancelled()) {
+            return Next.END;
+        }
         try {
             return kept == null ? readKeys() : write(kept);
+        } catch (IOException e) {
+            if (isCancelled()) {
+                // The log was closed or truncated during this step.
+                return Next.END;
+            }
+            throw e;
         } catch (CorruptBatchException e) {
             throw new IOException(
                     "%s has a batch that does not unpack: %s"
@@ -137,7 +154,9 @@ public final class LogCompaction implements AutoCloseable {
                     beginToWrite();
                     return Next.STEP;
                 }
-                from = new SegmentBatches(plan.segments().get(slot), cleanOffset, readBuffer);
+                from =
+                        new SegmentBatches(
+                                plan.segments().get(slot), cleanOffset, readBuffer, batchBytesMax);
                 batches = from;
             }
             if (!from.next()) {
@@ -155,7 +174,7 @@ public final class LogCompaction implements AutoCloseable {
         return Next.STEP;
     }
 
-    /** False when there are more keys than the memory takes. */
+    /** False when the table is full; the next pass then begins inside this batch. */
     private boolean noteKeys(SegmentBatches from) throws IOException, CorruptBatchException {
         BatchHeader header = from.header();
         if (header.isControl()) {
@@ -169,19 +188,21 @@ public final class LogCompaction implements AutoCloseable {
         }
         reader.open(from.buffer(), from.position());
         while (reader.next()) {
-            if (reader.hasKey() && !keys.put(KeyHash.of(reader), reader.offset())) {
+            boolean isDirty = reader.hasKey() && reader.offset() >= cleanOffset;
+            if (isDirty && !keys.put(KeyHash.of(reader), reader.offset())) {
+                cleanOffset = reader.offset();
                 return false;
             }
         }
         return true;
     }
 
-    private void beginToWrite() throws IOException {
-        if (cleanOffset == plan.dirty().fromOffset()) {
-            throw new IOException(
-                    "a batch of %s has more than the %d keys that there is memory for: raise log.cleaner.dedupe.buffer.size"
-                            .formatted(plan.directory(), keys.keysMax()));
-        }
+    private void beginToWrite() {
+        Invariant.check(
+                cleanOffset > plan.dirty().fromOffset(),
+                "the compaction of %s made no progress",
+                plan.directory());
+        reader.close();
         batches = null;
         int count = 0;
         while (count < plan.closed().size()
@@ -218,6 +239,7 @@ public final class LogCompaction implements AutoCloseable {
                             plan.disk(),
                             plan.directory(),
                             plan.closed().get(slot).baseOffset(),
+                            NewSegment.OF_COMPACTION,
                             plan.config().indexIntervalBytes(),
                             writeBuffer);
         }
@@ -229,7 +251,7 @@ public final class LogCompaction implements AutoCloseable {
                     return endGroup(group, to);
                 }
                 Segment segment = plan.segments().get(slot);
-                from = new SegmentBatches(segment, segment.baseOffset(), readBuffer);
+                from = new SegmentBatches(segment, segment.baseOffset(), readBuffer, batchBytesMax);
                 batches = from;
             }
             if (from.next()) {
@@ -245,6 +267,7 @@ public final class LogCompaction implements AutoCloseable {
 
     private Next endGroup(Group group, KeptRecords from) throws IOException {
         from.endSegment();
+        unpinBefore(group.to());
         NewSegment written = target;
         target = null;
         groupIndex++;
@@ -273,6 +296,12 @@ public final class LogCompaction implements AutoCloseable {
         return Next.REPLACE;
     }
 
+    private void unpinBefore(int endSlot) {
+        while (unpinned < endSlot) {
+            plan.segments().get(unpinned++).unpin();
+        }
+    }
+
     public @Nullable Ready ready() {
         return ready;
     }
@@ -286,8 +315,8 @@ public final class LogCompaction implements AutoCloseable {
         return savedBytes;
     }
 
-    public int cuts() {
-        return plan.cuts();
+    public boolean isCancelled() {
+        return plan.isCancelled().getAsBoolean();
     }
 
     /** Everything before it has been through the compaction when that ends. */
@@ -324,6 +353,7 @@ public final class LogCompaction implements AutoCloseable {
     /** Frees what it holds, and removes what it has written and not put in place. */
     @Override
     public void close() throws IOException {
+        unpinBefore(plan.segments().size());
         reader.close();
         if (kept != null) {
             kept.close();

@@ -15,22 +15,34 @@ import java.nio.file.Path;
  */
 public final class NewSegment implements KeptRecords.Target {
 
+    // They differ, so that a compaction and a repair never write to the same file.
+    static final String OF_COMPACTION = LogFiles.TEMPORARY;
+    public static final String OF_REPAIR = ".repair" + LogFiles.TEMPORARY;
+
     private final Disk disk;
+    private final String suffix;
     private final Segment segment;
     private final int indexIntervalBytes;
     private final ByteBuffer buffer;
     private final BatchHeader header = new BatchHeader();
 
     /**
+     * @param suffix follows the usual file names
      * @param buffer gathers what is written
      */
     public NewSegment(
-            Disk disk, Path directory, long baseOffset, int indexIntervalBytes, ByteBuffer buffer)
+            Disk disk,
+            Path directory,
+            long baseOffset,
+            String suffix,
+            int indexIntervalBytes,
+            ByteBuffer buffer)
             throws IOException {
         this.disk = disk;
+        this.suffix = suffix;
         this.indexIntervalBytes = indexIntervalBytes;
         this.buffer = buffer.clear();
-        this.segment = Segment.beside(disk, directory, baseOffset);
+        this.segment = Segment.beside(disk, directory, baseOffset, suffix);
     }
 
     @Override
@@ -76,17 +88,21 @@ public final class NewSegment implements KeptRecords.Target {
         segment.close();
     }
 
-    /** Removes what was written. */
+    /** Removes what was written, as far as that is possible. */
     public void drop() throws IOException {
         segment.close();
-        for (String kind : LogFiles.OF_SEGMENT) {
-            disk.delete(pathOf(kind));
+        try {
+            for (String kind : LogFiles.OF_SEGMENT) {
+                disk.delete(pathOf(kind));
+            }
+        } catch (IOException e) {
+            // The log is closed, or its disk has failed. Opening the log removes the files.
         }
     }
 
     /** Where the file of that kind is until the segment is the log's. */
     public Path pathOf(String kind) {
-        return segment.pathOf(kind + LogFiles.TEMPORARY);
+        return segment.pathOf(kind + suffix);
     }
 
     public long baseOffset() {

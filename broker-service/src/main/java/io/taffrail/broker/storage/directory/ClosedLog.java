@@ -49,6 +49,12 @@ final class ClosedLog {
         return total;
     }
 
+    static boolean hasActiveRecords(Disk disk, Path directory) throws IOException {
+        long[] bases = baseOffsets(disk.list(directory));
+        return bases.length > 0
+                && disk.size(LogFiles.path(directory, bases[bases.length - 1], LogFiles.LOG)) > 0;
+    }
+
     private static long[] baseOffsets(List<String> names) {
         return names.stream()
                 .mapToLong(name -> LogFiles.offsetOf(name, LogFiles.LOG))

@@ -128,6 +128,10 @@ final class DirectoryCheckpoints {
         }
     }
 
+    synchronized void lowerCleanOffset(PartitionName partition, long offset) throws IOException {
+        compactions.lower(partition, offset);
+    }
+
     void noteHighWatermark(PartitionName partition, long offset) {
         if (offset >= 0) {
             highWatermarks.put(partition, offset);

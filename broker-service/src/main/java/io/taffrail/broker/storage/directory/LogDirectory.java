@@ -217,7 +217,8 @@ public final class LogDirectory {
         return ClosedLog.hasTooMuch(disk, directory, startOffset, config, nowMs)
                 || config.isCompacted()
                         && ClosedLog.hasDirty(
-                                disk, directory, checkpoints.compacted(partition).cleanOffset());
+                                disk, directory, checkpoints.compacted(partition).cleanOffset())
+                || config.hasCompactionDeadline() && ClosedLog.hasActiveRecords(disk, directory);
     }
 
     /** Reads the size of a log that is not open from its files. */
@@ -311,6 +312,11 @@ public final class LogDirectory {
             public void lowerRecoveryPoint(long offset) throws IOException {
                 forgetLog();
                 checkpoints.beforeCut(partition, offset, openLogs.get(partition));
+            }
+
+            @Override
+            public void lowerCleanOffset(long offset) throws IOException {
+                checkpoints.lowerCleanOffset(partition, offset);
             }
 
             @Override

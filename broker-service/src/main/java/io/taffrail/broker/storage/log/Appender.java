@@ -35,7 +35,7 @@ final class Appender {
     private final BatchValidator validator;
     private final Admission admission;
     private final ProducerCheck producers;
-    private final long jitterMs;
+    private final long jitterSeed;
     private final BatchHeader header = new BatchHeader();
 
     // The batches of the write that is being gathered.
@@ -56,12 +56,12 @@ final class Appender {
             long maxTimestampOffset,
             long logAppendTimeMs) {}
 
-    Appender(LogState state, BatchValidator validator, long jitterMs) {
+    Appender(LogState state, BatchValidator validator) {
         this.state = state;
         this.validator = validator;
         this.admission = new Admission(validator);
         this.producers = new ProducerCheck(state);
-        this.jitterMs = jitterMs;
+        this.jitterSeed = state.directory.toString().hashCode();
     }
 
     /**
@@ -162,7 +162,7 @@ final class Appender {
     /** By the records' own time, or by the clock where the first of them carries none. */
     private boolean isOld(long firstTimestamp, long timestamp, long usedForMs) {
         long ageMs = firstTimestamp >= 0 ? timestamp - firstTimestamp : usedForMs;
-        return ageMs > state.config.segmentMs() - jitterMs;
+        return ageMs > state.config.rollMs(jitterSeed);
     }
 
     private void enqueue(int request, ByteBuffer batch, int leaderEpoch, long nowMs)
@@ -286,7 +286,7 @@ final class Appender {
         return isFull;
     }
 
-    private AppendResult full(DiskFullException e) {
+    AppendResult full(DiskFullException e) {
         isFull = true;
         return new Refused(
                 new Rejected(
@@ -355,6 +355,21 @@ final class Appender {
                 BatchHeader.NO_TIMESTAMP,
                 state.logStartOffset,
                 false);
+    }
+
+    /**
+     * Where the first batch begins if this log is empty and starts inside it, as after
+     * DeleteRecords on the leader; otherwise -1.
+     */
+    long firstOffsetAcrossStart(ByteBuffer batches) {
+        if (state.logStartOffset < state.endOffset
+                || batches.remaining() < BatchHeader.SIZE_BYTES) {
+            return -1;
+        }
+        header.wrap(batches, batches.position());
+        boolean isAcross =
+                header.baseOffset() < state.endOffset && state.endOffset <= header.lastOffset();
+        return isAcross && header.sizeInBytes() <= batches.remaining() ? header.baseOffset() : -1;
     }
 
     private @Nullable Rejected judgeReplicated(long sizeBytes) {

@@ -15,9 +15,12 @@ import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.kernel.disk.DiskFullException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class Compactions {
 
     private final LogState state;
+    private final LogSync sync;
     private final BeforeCut journal;
     private final SegmentReplacement replacement;
     private final Runnable publish;
@@ -35,11 +39,13 @@ public final class Compactions {
 
     Compactions(
             LogState state,
+            LogSync sync,
             BeforeCut journal,
             RetiredSegments retired,
             Runnable publish,
             Consumer<IOException> onFailure) {
         this.state = state;
+        this.sync = sync;
         this.journal = journal;
         this.replacement = new SegmentReplacement(state, retired);
         this.publish = publish;
@@ -65,24 +71,23 @@ public final class Compactions {
         if (state.config.compaction().lagMaxMs() == Long.MAX_VALUE) {
             return -1;
         }
+        Segment first = state.segments.getFirst();
         for (Segment segment : state.segments) {
-            if (segment.baseOffset() >= dirty.fromOffset()) {
-                return segment.firstTimestamp();
-            }
+            first = segment.baseOffset() <= dirty.fromOffset() ? segment : first;
         }
-        return -1;
+        // As for retention, the time of the file stands in for a missing timestamp.
+        return first.firstTimestamp() >= 0 ? first.firstTimestamp() : first.lastModifiedMs();
     }
 
-    /**
-     * Those that take no more appends, and that no sync has to do with any more: the log is durable
-     * beyond where the next one begins, so a sync that began later has ended.
-     */
+    /** The segments that take no more appends and are durable as a whole. */
     private List<ClosedSegment> closed() throws IOException {
         var closed = new ArrayList<ClosedSegment>();
         for (int i = 0; i + 1 < state.segments.size(); i++) {
             Segment segment = state.segments.get(i);
             long endOffset = state.segments.get(i + 1).baseOffset();
-            if (endOffset >= state.syncedOffset || state.unsyncedSealed.contains(segment)) {
+            if (endOffset > state.syncedOffset
+                    || state.unsyncedSealed.contains(segment)
+                    || sync.isSyncing(segment)) {
                 break;
             }
             closed.add(
@@ -127,8 +132,13 @@ public final class Compactions {
                         lastOffsets,
                         tombstones,
                         state.config,
-                        state.cuts),
+                        cancellation()),
                 limits);
+    }
+
+    private BooleanSupplier cancellation() {
+        int generation = state.generation.get();
+        return () -> state.generation.get() != generation;
     }
 
     /**
@@ -138,7 +148,7 @@ public final class Compactions {
      */
     public boolean replace(LogCompaction by, long nowMs) throws IOException {
         Ready ready = by.ready();
-        if (ready == null || by.cuts() != state.cuts) {
+        if (ready == null || by.isCancelled()) {
             return false;
         }
         long oldBytes = ready.old().stream().mapToLong(Segment::sizeBytes).sum();
@@ -152,29 +162,32 @@ public final class Compactions {
     }
 
     /**
-     * The segments to write anew where one is damaged, in the order in which to read them at other
-     * replicas. A segment that was not compacted here may have lost a tombstone for good: another
-     * replica need not have it any more, nor what it deletes, so all before it is taken from there
-     * too. The newest comes first, since a tombstone that is there then is kept.
+     * Begins to plan a repair that replaces whole segments, and cancels a running compaction.
      *
-     * @return none where the log is not compacted, or the segment may still be written to
+     * @return null where the log is not compacted
      */
-    public List<Inspection> toRewrite(Inspection damage) throws IOException {
-        var parts = new ArrayList<Inspection>();
-        boolean isCompacted = state.config.isCompacted() || state.compacted.cleanOffset() > 0;
-        for (ClosedSegment each : isCompacted ? closed() : List.<ClosedSegment>of()) {
-            if (each.baseOffset() < damage.segmentBaseOffset()) {
-                parts.addFirst(Inspection.of(each.baseOffset()));
-            } else if (each.baseOffset() == damage.segmentBaseOffset()) {
-                boolean isClean = each.endOffset() <= state.compacted.cleanOffset();
-                if (isClean) {
-                    return List.of(damage);
-                }
-                parts.addFirst(Inspection.of(each.baseOffset()));
-                return parts;
-            }
+    public @Nullable RewritePlan planRewrite(Inspection damage) {
+        if (!state.mayBeCompacted()) {
+            return null;
         }
-        return List.of();
+        state.generation.incrementAndGet();
+        return new RewritePlan(state, damage, cancellation());
+    }
+
+    /**
+     * The segments of a complete plan, newest first: a tombstone that the other replica drops
+     * meanwhile has then lost its value there before that is read.
+     *
+     * @return none while one of them is not closed and durable; the active one is rolled for that
+     */
+    public List<Inspection> toRewrite(RewritePlan plan) throws IOException {
+        List<ClosedSegment> closed = closed();
+        if (plan.last() == state.active() && state.active().sizeBytes() > 0) {
+            state.roll();
+            state.isTouched = true;
+            publish.run();
+        }
+        return plan.parts(closed);
     }
 
     /** Begins to write that segment anew; null when it is gone. */
@@ -182,12 +195,37 @@ public final class Compactions {
         return SegmentRewrite.begin(state, replacement, part);
     }
 
-    /** Puts it in the place of the damaged one; false when the log has changed too much. */
-    public boolean place(SegmentRewrite whole, long nowMs) throws IOException {
-        journal.forgetLog();
-        boolean isDone = orFail(() -> whole.place(nowMs));
+    /**
+     * Puts the segments in place, the damaged one last: after a crash in between, readers and
+     * compaction meet the damage and the repair begins again.
+     *
+     * @return false, with nothing replaced, when the log has changed meanwhile
+     */
+    public boolean place(RewritePlan plan, Collection<SegmentRewrite> complete, long nowMs)
+            throws IOException {
+        if (plan.isCancelled() || !complete.stream().allMatch(SegmentRewrite::isCurrent)) {
+            return false;
+        }
+        // The copy may have values whose tombstones must stay until they are compacted again.
+        // Nothing precedes offset 0, and a positive offset records that the log was compacted.
+        long cleanOffset = Math.max(1, plan.fromOffset());
+        state.generation.incrementAndGet();
+        state.compacted = state.compacted.cutTo(cleanOffset);
         publish.run();
-        return isDone;
+        journal.lowerCleanOffset(cleanOffset);
+        journal.forgetLog();
+        var ordered = new ArrayList<>(complete);
+        ordered.sort(
+                Comparator.comparing(
+                        each -> each.baseOffset() == plan.damage().segmentBaseOffset()));
+        try {
+            for (SegmentRewrite each : ordered) {
+                orFail(() -> each.place(nowMs));
+            }
+        } finally {
+            publish.run();
+        }
+        return true;
     }
 
     private interface Replacing {
@@ -208,7 +246,7 @@ public final class Compactions {
 
     /** Notes how far the log is clean by a compaction that has ended. */
     public void end(LogCompaction ended, long nowMs) {
-        if (ended.cuts() == state.cuts) {
+        if (!ended.isCancelled()) {
             state.compacted =
                     new Compacted(
                             ended.cleanOffset(),

@@ -33,11 +33,15 @@ final class LogCut {
         sync.beforeCut();
         beforeCut.lowerRecoveryPoint(recoveryPointAfterCut(offset));
         state.compacted = state.compacted.cutTo(offset);
-        state.cuts++;
+        state.generation.incrementAndGet();
         cutSegments(Math.max(offset, state.logStartOffset), nowMs);
         // The batch that held the offset has gone as a whole.
         state.compacted = state.compacted.cutTo(state.endOffset);
         afterCut();
+        if (state.endOffset < state.logStartOffset) {
+            // The log started inside that batch, and its start never moves back.
+            truncateFullyAndStartAt(state.logStartOffset, nowMs);
+        }
     }
 
     /** A batch that holds the offset goes as a whole, so its beginning is what counts. */
@@ -74,7 +78,7 @@ final class LogCut {
         sync.beforeCut();
         beforeCut.lowerRecoveryPoint(0);
         state.compacted = state.compacted.cutTo(0);
-        state.cuts++;
+        state.generation.incrementAndGet();
         while (!state.segments.isEmpty()) {
             doomLast(nowMs);
         }
@@ -85,6 +89,7 @@ final class LogCut {
         state.logStartOffset = offset;
         state.endOffset = offset;
         state.epochs = LeaderEpochs.EMPTY;
+        state.abortedCheck.truncateTo(0);
         // Those that lie before the new start would tell of producers of the log that is gone.
         state.deleteSnapshotsOutside(Long.MAX_VALUE, Long.MAX_VALUE);
         afterCut();
@@ -94,7 +99,7 @@ final class LogCut {
         Segment last = state.segments.remove(state.segments.size() - 1);
         // Its file may be gone before the next sync, which would take that for a failed disk.
         state.unsyncedSealed.remove(last);
-        retired.add(last, nowMs + state.config.fileDeleteDelayMs());
+        retired.add(last, state.config.fileDeleteDelayMs(), nowMs);
     }
 
     /**
@@ -106,6 +111,7 @@ final class LogCut {
         state.disk.syncDirectory(state.directory);
         state.epochs = state.epochs.truncatedTo(state.endOffset);
         state.deleteSnapshotsOutside(0, state.endOffset);
+        state.abortedCheck.truncateTo(state.endOffset);
         new ProducerRecovery(state).rebuild();
         state.isDirectoryDirty = true;
         sync.cutAt(state.endOffset);

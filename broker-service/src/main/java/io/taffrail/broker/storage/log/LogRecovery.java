@@ -6,9 +6,11 @@ import io.taffrail.broker.storage.LeaderEpochs;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.journal.SyncTask;
 import io.taffrail.broker.storage.producer.ProducerStates;
+import io.taffrail.broker.storage.read.AbortedCheck;
 import io.taffrail.broker.storage.read.Compacted;
 import io.taffrail.broker.storage.segment.BatchBody;
 import io.taffrail.broker.storage.segment.BatchScanner;
+import io.taffrail.broker.storage.segment.IndexCheck;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.protocol.records.BatchHeader;
@@ -53,7 +55,7 @@ public final class LogRecovery {
     private long bytesCut;
     private long cutAtOffset = -1;
 
-    /** Where the first segment begins that was checked; its indexes need not be durable. */
+    /** Where the first segment begins whose index of aborted transactions is to be rebuilt. */
     private long checkedFromOffset = Long.MAX_VALUE;
 
     private int indexesRebuilt;
@@ -61,11 +63,15 @@ public final class LogRecovery {
 
     LogRecovery(Start start) {
         this.start = start;
-        this.disk = start.disk();
         this.directory = start.directory();
         this.state =
                 new LogState(
-                        disk, directory, start.config(), new ProducerStates(), LeaderEpochs.EMPTY);
+                        start.disk(),
+                        directory,
+                        start.config(),
+                        new ProducerStates(),
+                        LeaderEpochs.EMPTY);
+        this.disk = state.disk;
     }
 
     LogState state() {
@@ -101,7 +107,10 @@ public final class LogRecovery {
         state.deleteSnapshotsOutside(
                 firstOffset,
                 start.isClean() ? state.endOffset : Math.max(firstOffset, start.recoveryPoint()));
-        new ProducerRecovery(state).rebuild(checkedFromOffset);
+        long replayedFrom = new ProducerRecovery(state).rebuild(checkedFromOffset);
+        // Where a snapshot was missing, closing the log writes one.
+        state.isTouched |= replayedFrom < state.endOffset;
+        state.abortedCheck = new AbortedCheck(Math.min(checkedFromOffset, state.endOffset));
         makeDurable();
         return new RecoveryReport(
                 directory,
@@ -131,8 +140,11 @@ public final class LogRecovery {
     }
 
     private void trustSegments() throws IOException {
-        for (Segment segment : state.segments) {
-            rebuildMissingIndexes(segment);
+        for (int i = 0; i < state.segments.size(); i++) {
+            boolean isSealed = i + 1 < state.segments.size();
+            rebuildMissingIndexes(
+                    state.segments.get(i),
+                    isSealed ? state.segments.get(i + 1).baseOffset() : Long.MAX_VALUE);
         }
         Segment active = state.active();
         long end = active.baseOffset();
@@ -148,20 +160,19 @@ public final class LogRecovery {
         state.syncedOffset = end;
     }
 
-    /** A sealed segment always has a time index, and a large one has an offset index. */
-    private void rebuildMissingIndexes(Segment segment) throws IOException {
-        boolean misses =
-                segment.sizeBytes() > 0
-                        && (segment.timeIndex().file().isMalformed()
-                                || segment.offsetIndex().file().isMalformed()
-                                || segment.timeIndex().entryCount() == 0
-                                || (segment.offsetIndex().entryCount() == 0
-                                        && segment.sizeBytes() > indexedFromBytes()));
-        if (misses) {
+    private void rebuildMissingIndexes(Segment segment, long endOffset) throws IOException {
+        boolean hadTimeIndex = !segment.timeIndex().file().isAbsent();
+        if (IndexCheck.needsRebuild(disk, segment, endOffset, indexedFromBytes())) {
             rescan(segment, 0, segment.baseOffset(), Long.MAX_VALUE, false);
             segment.seal();
             state.unsyncedSealed.add(segment);
             indexesRebuilt++;
+        }
+        // What has removed one index may have removed the others.
+        boolean wasRemoved = !hadTimeIndex && segment.timeIndex().entryCount() > 0;
+        if (wasRemoved || !IndexCheck.isAbortedWellFormed(segment, endOffset)) {
+            checkedFromOffset = Math.min(checkedFromOffset, segment.baseOffset());
+            indexesRebuilt += wasRemoved ? 0 : 1;
         }
     }
 
@@ -180,8 +191,8 @@ public final class LogRecovery {
             boolean isDurable =
                     isSealed && state.segments.get(i + 1).baseOffset() < start.recoveryPoint();
             if (isDurable) {
-                rebuildMissingIndexes(segment);
                 end = state.segments.get(i + 1).baseOffset();
+                rebuildMissingIndexes(segment, end);
                 continue;
             }
             checkedFromOffset = Math.min(checkedFromOffset, segment.baseOffset());
@@ -306,6 +317,7 @@ public final class LogRecovery {
             bytesCut += segment.sizeBytes();
             segment.renameAsDeleted();
             segment.deleteRenamed();
+            segment.close();
         }
     }
 

@@ -5,6 +5,7 @@ import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.broker.storage.producer.ProducerSnapshot;
 import io.taffrail.broker.storage.producer.ProducerStates;
+import io.taffrail.broker.storage.read.AbortedCheck;
 import io.taffrail.broker.storage.read.Compacted;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.segment.Segment;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * What a log is made of, shared by the classes that append to it, sync it, trim it and cut it. All
@@ -22,7 +24,7 @@ import java.util.List;
  */
 final class LogState {
 
-    final Disk disk;
+    final LogDisk disk;
     final Path directory;
     final ArrayList<Segment> segments = new ArrayList<>();
     final ProducerStates producers;
@@ -38,8 +40,14 @@ final class LogState {
 
     Compacted compacted = Compacted.NEVER;
 
-    /** How often the log was cut: what was read of it before may be gone. */
-    int cuts;
+    /**
+     * Rises when the log is truncated, repaired or closed, or its compaction settings change. A
+     * compaction or repair that began in an earlier generation is cancelled. Any thread reads it.
+     */
+    final AtomicInteger generation = new AtomicInteger();
+
+    /** Set at the end of recovery; until then every index is trusted. */
+    AbortedCheck abortedCheck = new AbortedCheck(0);
 
     /** Written to or cut since it was opened; otherwise it is on the disk as it is here. */
     boolean isTouched;
@@ -62,7 +70,7 @@ final class LogState {
             LogConfig config,
             ProducerStates producers,
             LeaderEpochs epochs) {
-        this.disk = disk;
+        this.disk = new LogDisk(disk);
         this.directory = directory;
         this.config = config;
         this.producers = producers;
@@ -136,6 +144,20 @@ final class LogState {
         return files;
     }
 
+    /** Cancels background work, and closes the files as they are. */
+    void close() throws IOException {
+        generation.incrementAndGet();
+        disk.close();
+        for (Segment segment : segments) {
+            segment.close();
+        }
+    }
+
+    /** Whether compaction may have removed records, now or under an earlier policy. */
+    boolean mayBeCompacted() {
+        return config.isCompacted() || compacted.cleanOffset() > 0;
+    }
+
     LogView view() {
         return new LogView(
                 logStartOffset,
@@ -145,6 +167,7 @@ final class LogState {
                 producers.transactions().openSinceMs(),
                 segments.toArray(Segment[]::new),
                 hasAborted,
+                abortedCheck,
                 epochs,
                 compacted);
     }

@@ -6,6 +6,7 @@ import io.taffrail.broker.storage.journal.SyncTask;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.kernel.fault.Invariant;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,9 @@ final class LogSync {
 
     private final LogState state;
     private @Nullable SyncTask running;
+
+    /** The segments whose files that task uses. */
+    private final List<Segment> pinned = new ArrayList<>();
 
     /** The lowest offset that the log was cut to while the task ran. */
     private long cutAtOffset = Long.MAX_VALUE;
@@ -94,6 +98,9 @@ final class LogSync {
         comingStartOffset = state.logStartOffset;
         comingSegment = state.active();
         comingBytes = comingSegment.sizeBytes();
+        pinned.addAll(state.unsyncedSealed);
+        pinned.add(comingSegment);
+        pinned.forEach(Segment::pin);
         state.unsyncedSealed.clear();
         state.isDirectoryDirty = false;
         cutAtOffset = Long.MAX_VALUE;
@@ -125,7 +132,7 @@ final class LogSync {
     void abandon(SyncTask task) {
         Invariant.check(
                 task == running, "abandoned a sync to %d that was not begun", task.upToOffset());
-        running = null;
+        end();
         durableSegment = null;
         state.isDirectoryDirty = true;
     }
@@ -133,12 +140,24 @@ final class LogSync {
     void complete(SyncTask task) {
         Invariant.check(
                 task == running, "completed a sync to %d that was not begun", task.upToOffset());
-        running = null;
+        end();
         state.syncedEpochs = comingEpochs;
         state.syncedStartOffset = comingStartOffset;
+
         state.syncedOffset = Math.max(state.syncedOffset, Math.min(task.upToOffset(), cutAtOffset));
         durableSegment = cutAtOffset == Long.MAX_VALUE ? comingSegment : null;
         durableBytes = comingBytes;
+    }
+
+    private void end() {
+        running = null;
+        pinned.forEach(Segment::unpin);
+        pinned.clear();
+    }
+
+    /** Whether the running task has yet to make the segment durable. */
+    boolean isSyncing(Segment segment) {
+        return pinned.contains(segment);
     }
 
     /** The log is about to be cut: nothing of it may get into the journal any more before that. */

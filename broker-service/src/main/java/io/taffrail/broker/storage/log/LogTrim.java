@@ -10,8 +10,7 @@ import java.util.List;
 
 /**
  * The work that time brings to a log: it deletes what {@link Retention} no longer keeps, and
- * forgets producers that are gone. Age alone rolls no segment: that is seen to when the next batch
- * comes.
+ * forgets producers that are gone. It rolls an idle segment only for {@code max.compaction.lag.ms}.
  *
  * <p>Lives on the loop that owns the log.
  */
@@ -49,6 +48,24 @@ final class LogTrim {
         return count > 0;
     }
 
+    /**
+     * Rolls the active segment when a record in it is overdue for compaction.
+     *
+     * @return whether readers need a new view
+     */
+    boolean rollIfOverdue(long nowMs) throws IOException {
+        Segment active = state.active();
+        if (!state.config.hasCompactionDeadline() || active.sizeBytes() == 0) {
+            return false;
+        }
+        // The clock also counts, since a timestamp may be missing or in the future.
+        long sinceMs = active.usedSinceMs(nowMs);
+        if (active.firstTimestamp() >= 0) {
+            sinceMs = Math.min(sinceMs, active.firstTimestamp());
+        }
+        return nowMs - sinceMs > state.config.compaction().lagMaxMs() && roll();
+    }
+
     private List<SegmentAge> ages() throws IOException {
         var ages = new ArrayList<SegmentAge>(state.segments.size());
         for (int i = 0; i < state.segments.size(); i++) {
@@ -78,7 +95,7 @@ final class LogTrim {
         for (int i = 0; i < count; i++) {
             Segment oldest = state.segments.remove(0);
             state.unsyncedSealed.remove(oldest);
-            retired.add(oldest, nowMs + state.config.fileDeleteDelayMs());
+            retired.add(oldest, state.config.fileDeleteDelayMs(), nowMs);
         }
         state.deleteSnapshotsOutside(newStart, state.endOffset);
         state.isDirectoryDirty = true;

@@ -6,7 +6,6 @@ import io.taffrail.broker.storage.journal.SyncTask;
 import io.taffrail.broker.storage.producer.ActiveProducer;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.segment.RetiredSegments;
-import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
@@ -51,18 +50,15 @@ public final class PartitionLog {
             BatchValidator validator,
             RecoveryReport report,
             StorageFailure onFailure) {
-        long jitterMs =
-                Math.floorMod(
-                        state.directory.toString().hashCode(),
-                        Math.max(1, state.config.segmentJitterMs()));
+
         this.state = state;
-        this.appender = new Appender(state, validator, jitterMs);
+        this.appender = new Appender(state, validator);
         this.sync = new LogSync(state);
         this.cut = new LogCut(state, sync, start.beforeCut(), retired);
         this.trim = new LogTrim(state, retired);
         this.repair = new SegmentRepair(state);
         this.compactions =
-                new Compactions(state, start.beforeCut(), retired, this::publish, this::fail);
+                new Compactions(state, sync, start.beforeCut(), retired, this::publish, this::fail);
         this.recoveryReport = report;
         this.onFailure = onFailure;
         this.view = state.view();
@@ -79,8 +75,13 @@ public final class PartitionLog {
             LogRecovery.Start start, BatchValidator validator, StorageFailure onFailure)
             throws IOException {
         var recovery = new LogRecovery(start);
-        RecoveryReport report = recovery.recover();
-        return new PartitionLog(recovery.state(), start, validator, report, onFailure);
+        try {
+            RecoveryReport report = recovery.recover();
+            return new PartitionLog(recovery.state(), start, validator, report, onFailure);
+        } catch (IOException e) {
+            recovery.state().close();
+            throw e;
+        }
     }
 
     /** The newest view; safe on any thread. */
@@ -120,6 +121,12 @@ public final class PartitionLog {
     }
 
     public void configure(LogConfig config) {
+        boolean isSameCompaction =
+                config.isCompacted() == state.config.isCompacted()
+                        && config.compaction().equals(state.config.compaction());
+        if (!isSameCompaction) {
+            state.generation.incrementAndGet();
+        }
         state.config = config;
     }
 
@@ -155,7 +162,11 @@ public final class PartitionLog {
         if (failure == null) {
             try {
                 state.isTouched = true;
-                AppendResult result = appender.appendAsFollower(batches, nowMs);
+                long firstOffset = appender.firstOffsetAcrossStart(batches);
+                AppendResult result =
+                        firstOffset < 0
+                                ? appender.appendAsFollower(batches, nowMs)
+                                : appendAcrossStart(firstOffset, batches, nowMs);
                 tellOfRoom();
                 publish();
                 return result;
@@ -164,6 +175,23 @@ public final class PartitionLog {
             }
         }
         return offline();
+    }
+
+    /** Stores the whole batch, as the leader has it, and hides its records before the start. */
+    private AppendResult appendAcrossStart(long firstOffset, ByteBuffer batches, long nowMs)
+            throws IOException {
+        long startOffset = state.logStartOffset;
+        try {
+            cut.truncateFullyAndStartAt(firstOffset, nowMs);
+            AppendResult result = appender.appendAsFollower(batches, nowMs);
+            if (state.endOffset < startOffset) {
+                cut.truncateFullyAndStartAt(startOffset, nowMs);
+            }
+            deleteRecordsBefore(startOffset);
+            return result;
+        } catch (DiskFullException e) {
+            return appender.full(e);
+        }
     }
 
     private void tellOfRoom() throws IOException {
@@ -184,7 +212,7 @@ public final class PartitionLog {
 
     /** Whether something is not durable yet. */
     public boolean isDirty() {
-        return failure == null && sync.isDirty();
+        return failure == null && !state.disk.isClosed() && sync.isDirty();
     }
 
     /** Whether a sync task of this log is under way, so that its files must stay open. */
@@ -193,11 +221,12 @@ public final class PartitionLog {
     }
 
     /**
-     * What to sync now, or null when all is durable, a sync is under way, or the log has failed.
-     * Run the task on any thread, then call {@link #completeSync} or {@link #failSync} here.
+     * What to sync now, or null when all is durable, a sync is under way, or the log has failed or
+     * is closed. Run the task on any thread, then call {@link #completeSync} or {@link #failSync}
+     * here.
      */
     public @Nullable SyncTask beginSync() {
-        if (failure != null) {
+        if (!isDirty()) {
             return null;
         }
         try {
@@ -305,13 +334,21 @@ public final class PartitionLog {
                 state.isTouched = true;
                 publish();
             }
-            trim.tidy(producerExpirationMs, nowMs);
         });
+        tidy(producerExpirationMs, nowMs);
     }
 
-    /** Forgets producers that are gone, and removes the files of earlier deletions. */
+    /**
+     * Expires producers, deletes retired files, and rolls a segment that is overdue for compaction.
+     */
     public void tidy(long producerExpirationMs, long nowMs) throws IOException {
-        guarded(() -> trim.tidy(producerExpirationMs, nowMs));
+        guarded(() -> {
+            trim.tidy(producerExpirationMs, nowMs);
+            if (trim.rollIfOverdue(nowMs)) {
+                state.isTouched = true;
+                publish();
+            }
+        });
     }
 
     /**
@@ -355,6 +392,12 @@ public final class PartitionLog {
      * left as it is.
      */
     public void close() throws IOException {
+        long wrongFromOffset = state.abortedCheck.wrongFromOffset();
+        if (failure == null && wrongFromOffset < state.endOffset) {
+            // Not earlier: readers search the index without a lock.
+            guarded(() -> new ProducerRecovery(state).rebuild(wrongFromOffset));
+            state.isTouched = true;
+        }
         boolean isAsItWas = recoveryReport.wasClean() && !state.isTouched && !sync.isDirty();
         if (failure == null && !isAsItWas) {
             guarded(() -> {
@@ -376,11 +419,9 @@ public final class PartitionLog {
         closeFiles();
     }
 
-    /** Closes the files as they are, as a crash would leave them. */
+    /** Closes the files as a crash would leave them. Background work on the log is cancelled. */
     public void closeFiles() throws IOException {
-        for (Segment segment : state.segments) {
-            segment.close();
-        }
+        state.close();
         retired.close();
     }
 

@@ -9,14 +9,11 @@ import io.taffrail.broker.storage.segment.BatchScanner;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.protocol.records.BatchHeader;
-import io.taffrail.protocol.records.TransactionMarker;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out again which producers a log knows, after a start or a cut: from the newest snapshot
@@ -38,23 +35,33 @@ final class ProducerRecovery {
 
     /**
      * The same, and computes again which transactions the segments from that offset on have
-     * aborted: after a crash their indexes may lack some.
+     * aborted: their indexes may lack some.
+     *
+     * @return the offset from which batches were read
      */
-    void rebuild(long unsureFromOffset) throws IOException {
+    long rebuild(long unsureFromOffset) throws IOException {
         long snapshotOffsetMax = state.endOffset;
         for (Segment segment : state.segments) {
-            AbortedIndex aborted = segment.aborted();
-            if (segment.baseOffset() >= unsureFromOffset && aborted != null) {
-                aborted.clear();
+            if (segment.baseOffset() >= unsureFromOffset) {
                 snapshotOffsetMax = Math.min(snapshotOffsetMax, segment.baseOffset());
+                AbortedIndex aborted = segment.aborted();
+                if (aborted != null) {
+                    aborted.clear();
+                }
+                if (!state.unsyncedSealed.contains(segment)) {
+                    state.unsyncedSealed.add(segment);
+                }
             }
         }
-        replay(restore(snapshotOffsetMax), unsureFromOffset);
+        long from = restore(snapshotOffsetMax);
+        replay(from, unsureFromOffset);
+        return from;
     }
 
     /** Takes the newest whole snapshot up to that offset; gives the one from which to read on. */
     private long restore(long offsetMax) throws IOException {
-        long from = state.logStartOffset;
+        // Not the log start offset: it may lie inside a transaction, or inside one of its batches.
+        long from = state.segments.get(0).baseOffset();
         var snapshots = new TreeSet<Long>();
         for (String name : state.disk.list(state.directory)) {
             long offset = LogFiles.offsetOf(name, LogFiles.SNAPSHOT);
@@ -82,7 +89,7 @@ final class ProducerRecovery {
      * snapshot its marker. Where a record of it is left, its marker is, too.
      */
     private void endWhatWasCompacted(long snapshotOffset) throws IOException {
-        if (!state.config.isCompacted() && state.compacted.cleanOffset() == 0) {
+        if (!state.mayBeCompacted()) {
             return;
         }
         Map<Long, ProducerEntry> open = new HashMap<>();
@@ -131,7 +138,7 @@ final class ProducerRecovery {
             }
             replay(segment, from, segment.baseOffset() >= unsureFromOffset);
             AbortedIndex aborted = segment.aborted();
-            if (!isLast && aborted != null && segment.baseOffset() >= unsureFromOffset) {
+            if (aborted != null && segment.baseOffset() >= unsureFromOffset) {
                 aborted.file().trim();
             }
         }
@@ -151,7 +158,7 @@ final class ProducerRecovery {
                 state.producers.updateEnded(header, appendMs);
             } else {
                 AbortedTransaction aborted =
-                        state.producers.update(header, markerOf(segment, scanner), appendMs);
+                        state.producers.update(header, scanner.marker(), appendMs);
                 if (aborted != null && isUnsure) {
                     add(segment, aborted);
                 }
@@ -170,15 +177,5 @@ final class ProducerRecovery {
         }
         index.append(aborted);
         state.hasAborted = true;
-    }
-
-    private static @Nullable TransactionMarker markerOf(Segment segment, BatchScanner at)
-            throws IOException {
-        if (!at.header().isControl()) {
-            return null;
-        }
-        ByteBuffer batch = ByteBuffer.allocate(at.header().sizeInBytes());
-        segment.file().read(batch, at.position());
-        return TransactionMarker.in(batch.flip(), 0);
     }
 }

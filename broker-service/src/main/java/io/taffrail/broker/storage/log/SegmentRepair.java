@@ -73,7 +73,8 @@ final class SegmentRepair {
         boolean isFit =
                 header.magic() == BatchHeader.MAGIC
                         && header.baseOffset() == at.offset()
-                        && header.partitionLeaderEpoch() == state.epochs.epochOf(at.offset())
+                        && header.partitionLeaderEpoch()
+                                == state.epochs.epochOf(Math.max(at.offset(), state.logStartOffset))
                         && sizeBytes >= BatchHeader.SIZE_BYTES
                         && sizeBytes <= batches.remaining()
                         && at.position() + sizeBytes <= segment.sizeBytes()
@@ -82,8 +83,7 @@ final class SegmentRepair {
             return null;
         }
         long nextOffset = header.nextOffset();
-        boolean isCompacted = state.config.isCompacted() || state.compacted.cleanOffset() > 0;
-        if (isCompacted && !isFollowed(segment, at.position() + sizeBytes, nextOffset)) {
+        if (state.mayBeCompacted() && !isFollowed(segment, at.position() + sizeBytes, nextOffset)) {
             return null;
         }
         segment.file().overwrite(batches.slice(start, sizeBytes), at.position());

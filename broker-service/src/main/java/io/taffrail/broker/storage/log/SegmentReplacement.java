@@ -62,7 +62,7 @@ final class SegmentReplacement {
         long baseOffset = with.baseOffset();
         Path directory = state.directory;
         for (Segment each : old) {
-            retired.add(each, nowMs + state.config.fileDeleteDelayMs());
+            retired.add(each, state.config.fileDeleteDelayMs(), nowMs);
             if (each.baseOffset() > baseOffset) {
                 // No segment begins there any more.
                 state.disk.delete(each.pathOf(LogFiles.SNAPSHOT));

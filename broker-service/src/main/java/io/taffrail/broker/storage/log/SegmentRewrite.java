@@ -1,5 +1,6 @@
 package io.taffrail.broker.storage.log;
 
+import io.taffrail.broker.storage.HeapLimits;
 import io.taffrail.broker.storage.compact.NewSegment;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.segment.SegmentBatches;
@@ -29,7 +30,7 @@ public final class SegmentRewrite {
     private final SegmentBatches own;
     private final NewSegment target;
     private final BatchHeader header = new BatchHeader();
-    private final int cuts;
+
     private long nextOffset;
 
     private SegmentRewrite(
@@ -45,15 +46,19 @@ public final class SegmentRewrite {
         this.endOffset = endOffset;
         this.wholeUpToOffset = wholeUpToOffset;
         this.nextOffset = damaged.baseOffset();
-        this.cuts = state.cuts;
+
         this.own =
                 new SegmentBatches(
-                        damaged, damaged.baseOffset(), ByteBuffer.allocate(BUFFER_BYTES));
+                        damaged,
+                        damaged.baseOffset(),
+                        ByteBuffer.allocate(BUFFER_BYTES),
+                        HeapLimits.OF_PROCESS.compactedBatchBytes());
         this.target =
                 new NewSegment(
                         state.disk,
                         state.directory,
                         damaged.baseOffset(),
+                        NewSegment.OF_REPAIR,
                         state.config.indexIntervalBytes(),
                         ByteBuffer.allocate(BUFFER_BYTES));
     }
@@ -93,7 +98,7 @@ public final class SegmentRewrite {
 
     /** From where on another replica's batches are wanted. */
     public long nextOffset() {
-        return nextOffset;
+        return Math.max(nextOffset, state.logStartOffset);
     }
 
     public boolean isComplete() {
@@ -135,7 +140,8 @@ public final class SegmentRewrite {
         boolean isFit =
                 (first >= nextOffset || isGap && next > nextOffset)
                         && (next <= endOffset || isGap)
-                        && header.partitionLeaderEpoch() == state.epochs.epochOf(first);
+                        && header.partitionLeaderEpoch()
+                                == state.epochs.epochOf(Math.max(first, state.logStartOffset));
         if (!isFit) {
             return false;
         }
@@ -152,7 +158,7 @@ public final class SegmentRewrite {
     /** The other replica has nothing up to there. */
     private void leaveGap(long upToOffset) throws IOException {
         while (nextOffset < upToOffset) {
-            int epoch = state.epochs.epochOf(nextOffset);
+            int epoch = state.epochs.epochOf(nextOffset());
             long epochEnd = state.epochs.endOffsetFor(epoch, state.endOffset).endOffset();
             long end = epochEnd <= nextOffset ? upToOffset : Math.min(upToOffset, epochEnd);
             target.add(GapBatch.of(nextOffset, end - 1, epoch, BatchHeader.NO_TIMESTAMP));
@@ -165,17 +171,21 @@ public final class SegmentRewrite {
         target.finish();
     }
 
-    /**
-     * Puts the new segment in the place of the damaged one.
-     *
-     * @return false when the log has changed meanwhile
-     */
-    boolean place(long nowMs) throws IOException {
-        return cuts == state.cuts
-                && replacement.replace(List.of(damaged), endOffset, target, nowMs);
+    long baseOffset() {
+        return damaged.baseOffset();
     }
 
-    /** Removes what was written; not after it was put in its place. */
+    /** Whether the segment that it replaces is still in the log. */
+    boolean isCurrent() {
+        return state.segments.contains(damaged);
+    }
+
+    /** Puts the new segment in the place of the damaged one. */
+    boolean place(long nowMs) throws IOException {
+        return replacement.replace(List.of(damaged), endOffset, target, nowMs);
+    }
+
+    /** Removes what was written. */
     public void drop() throws IOException {
         target.drop();
     }

@@ -29,6 +29,7 @@ public final class LogView {
     private final long openTransactionSinceMs;
     private final Segment[] segments;
     private final boolean hasAborted;
+    private final AbortedCheck abortedCheck;
     private final long activeSizeBytes;
     private final LeaderEpochs leaderEpochs;
     private final Compacted compacted;
@@ -41,6 +42,7 @@ public final class LogView {
             long openTransactionSinceMs,
             Segment[] segments,
             boolean hasAborted,
+            AbortedCheck abortedCheck,
             LeaderEpochs leaderEpochs,
             Compacted compacted) {
         this.logStartOffset = logStartOffset;
@@ -50,6 +52,7 @@ public final class LogView {
         this.openTransactionSinceMs = openTransactionSinceMs;
         this.segments = segments;
         this.hasAborted = hasAborted;
+        this.abortedCheck = abortedCheck;
         this.activeSizeBytes = segments[segments.length - 1].sizeBytes();
         this.leaderEpochs = leaderEpochs;
         this.compacted = compacted;
@@ -200,7 +203,7 @@ public final class LogView {
      * @param upToOffset the bound of the read: the last stable offset
      */
     public List<AbortedTransaction> abortedIn(LogSlice slice, long upToOffset) throws IOException {
-        if (!hasAborted || slice.isEmpty()) {
+        if (slice.isEmpty() || !hasAborted && abortedCheck.trusts(slice.firstBatchBaseOffset())) {
             return List.of();
         }
         long from = slice.firstBatchBaseOffset();
@@ -213,6 +216,12 @@ public final class LogView {
     /** Those that have records between the offsets, the second of which is excluded. */
     public List<AbortedTransaction> abortedBetween(long fromOffset, long toOffset)
             throws IOException {
+        List<AbortedTransaction> corrected = abortedCheck.correction(this, fromOffset, toOffset);
+        return corrected != null ? corrected : indexedBetween(fromOffset, toOffset);
+    }
+
+    /** The same according to the indexes alone. */
+    List<AbortedTransaction> indexedBetween(long fromOffset, long toOffset) throws IOException {
         var found = new ArrayList<AbortedTransaction>();
         boolean isComplete = !hasAborted;
         // A transaction is listed where it ended.
@@ -270,7 +279,7 @@ public final class LogView {
             end = endByBytes(segment, end, firstBatchEnd, position + maxBytes);
         }
         end = provenEnd(segment, position, isExpected, end);
-        return new LogSlice(segment.file(), position, (int) (end - position), baseOffset, isEmpty);
+        return new LogSlice(segment.serve(), position, (int) (end - position), baseOffset, isEmpty);
     }
 
     /**

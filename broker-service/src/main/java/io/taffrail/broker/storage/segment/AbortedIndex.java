@@ -113,6 +113,27 @@ public final class AbortedIndex {
         return low;
     }
 
+    /** Whether it holds only whole, ordered entries with markers between the offsets. */
+    boolean isWellFormed(long baseOffset, long endOffset) throws IOException {
+        int count = file.entryCount();
+        MemorySegment map = file.map();
+        long previous = baseOffset - 1;
+        for (long at = 0; at < (long) count * ENTRY_BYTES; at += ENTRY_BYTES) {
+            long lastOffset = map.get(LONG, at + LAST_AT);
+            boolean isValid =
+                    map.get(SHORT, at) == VERSION
+                            && previous < lastOffset
+                            && lastOffset < endOffset
+                            && map.get(LONG, at + FIRST_AT) < lastOffset
+                            && map.get(LONG, at + STABLE_AT) <= lastOffset + 1;
+            if (!isValid) {
+                return false;
+            }
+            previous = lastOffset;
+        }
+        return !file.isMalformed();
+    }
+
     /** Forgets the entries of markers at or behind the offset. */
     void truncateTo(long offset) throws IOException {
         int count = file.entryCount();

@@ -3,6 +3,7 @@ package io.taffrail.broker.storage.segment;
 import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.kernel.disk.AppendFile;
 import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.TransactionMarker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +97,16 @@ public final class BatchScanner {
     /** The current batch's header; its records are not behind it in this buffer. */
     public BatchHeader header() {
         return header;
+    }
+
+    /** The marker in the current batch, or null when it has none. */
+    public @Nullable TransactionMarker marker() throws IOException {
+        if (!header.isControl()) {
+            return null;
+        }
+        ByteBuffer batch = ByteBuffer.allocate(header.sizeInBytes());
+        file.read(batch, position);
+        return TransactionMarker.in(batch.flip(), 0);
     }
 
     public long position() {

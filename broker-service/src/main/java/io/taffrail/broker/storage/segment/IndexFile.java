@@ -6,6 +6,7 @@ import io.taffrail.kernel.disk.DiskFullException;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ public final class IndexFile {
     // handles would run out.
     private @Nullable AppendFile file;
     private boolean isOnDisk;
+    private boolean isDeleted;
     private long fileBytes;
 
     // Readers take the count first and the map second: a map only ever gets larger, so that it
@@ -74,6 +76,9 @@ public final class IndexFile {
     private synchronized void openExisting() throws IOException {
         if (isOpen) {
             return;
+        }
+        if (isDeleted) {
+            throw new NoSuchFileException(path.toString());
         }
         try (AppendFile opened = disk.open(path)) {
             fileBytes = opened.size();
@@ -160,7 +165,7 @@ public final class IndexFile {
     }
 
     /** Whether neither the directory nor this process knows of the file. */
-    boolean isAbsent() {
+    public boolean isAbsent() {
         return isOpen && !isOnDisk;
     }
 
@@ -212,9 +217,9 @@ public final class IndexFile {
         path = renamed;
     }
 
-    /** Removes it. Later readers find no entries, and no file is made for that. */
+    /** Removes it. It stays readable only if it is mapped already. */
     synchronized void delete() throws IOException {
-        isOpen = true;
+        isDeleted = true;
         close();
         disk.delete(path);
     }

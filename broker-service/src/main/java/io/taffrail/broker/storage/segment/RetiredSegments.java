@@ -1,32 +1,47 @@
 package io.taffrail.broker.storage.segment;
 
 import java.io.IOException;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * Segments that are out of their log and keep their bytes for a while, for the readers that still
- * hold a view with them ({@code file.delete.delay.ms}). Their files have other names from the first
- * moment on, so that no start takes them for the log's.
+ * Segments that have left their log. Their files are renamed at once, so that no start takes them
+ * for the log's. They are deleted after {@code file.delete.delay.ms}, but not while a sync or a
+ * compaction has pinned them.
  */
 public final class RetiredSegments {
 
-    private final ArrayDeque<Doomed> retired = new ArrayDeque<>();
+    /**
+     * A response refers to the open file until its socket has taken it. Clients give up on a
+     * request after this time by default.
+     */
+    private static final long SEND_MS_MAX = 30_000;
 
-    private record Doomed(Segment segment, long deleteAtMs) {}
+    private final List<Retired> retired = new ArrayList<>();
 
-    public void add(Segment segment, long deleteAtMs) throws IOException {
+    private record Retired(Segment segment, long delayMs, long sinceMs) {}
+
+    public void add(Segment segment, long delayMs, long nowMs) throws IOException {
         segment.renameAsDeleted();
-        retired.add(new Doomed(segment, deleteAtMs));
+        retired.add(new Retired(segment, delayMs, nowMs));
     }
 
     public void deleteDue(long nowMs) throws IOException {
-        while (!retired.isEmpty() && retired.peek().deleteAtMs <= nowMs) {
-            retired.remove().segment.deleteRenamed();
+        for (var all = retired.iterator(); all.hasNext(); ) {
+            Retired each = all.next();
+            long ageMs = nowMs - each.sinceMs;
+            if (ageMs >= each.delayMs && !each.segment.isPinned()) {
+                each.segment.deleteRenamed();
+                if (ageMs >= SEND_MS_MAX || !each.segment.wasServed()) {
+                    each.segment.close();
+                    all.remove();
+                }
+            }
         }
     }
 
     public void close() throws IOException {
-        for (Doomed each : retired) {
+        for (Retired each : retired) {
             each.segment.close();
         }
     }

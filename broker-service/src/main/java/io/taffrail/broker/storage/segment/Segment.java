@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,12 +27,14 @@ public final class Segment {
     private final SegmentIndexes indexes;
     private final OffsetIndex offsetIndex;
     private final TimeIndex timeIndex;
-    private final VerifiedBytes proven;
+    private final VerifiedRange proven;
 
     private volatile @Nullable AppendFile file;
     private volatile long sizeBytes;
     private volatile long maxTimestamp = -1;
     private volatile boolean isMaxTimestampKnown;
+    private final AtomicInteger pins = new AtomicInteger();
+    private volatile boolean wasServed;
 
     // Under the lock of this segment: where a late reader finds the file, if it still does.
     private String renamedTo;
@@ -73,7 +76,7 @@ public final class Segment {
         this.directory = directory;
         this.baseOffset = baseOffset;
         this.sizeBytes = sizeBytes;
-        this.proven = new VerifiedBytes(sizeBytes);
+        this.proven = new VerifiedRange(sizeBytes);
         this.maxTimestampOffset = baseOffset;
         this.isMaxTimestampKnown = sizeBytes == 0;
         this.indexes =
@@ -83,12 +86,13 @@ public final class Segment {
         this.timeIndex = indexes.times();
     }
 
-    /** A new one whose files lie beside the log's own, and are removed by the next start. */
-    public static Segment beside(Disk disk, Path directory, long baseOffset) throws IOException {
+    /** A new one whose files have that suffix behind their usual names. */
+    public static Segment beside(Disk disk, Path directory, long baseOffset, String suffix)
+            throws IOException {
         for (String kind : LogFiles.OF_SEGMENT) {
-            disk.delete(LogFiles.path(directory, baseOffset, kind + LogFiles.TEMPORARY));
+            disk.delete(LogFiles.path(directory, baseOffset, kind + suffix));
         }
-        return new Segment(disk, directory, baseOffset, 0, false, false, LogFiles.TEMPORARY);
+        return new Segment(disk, directory, baseOffset, 0, false, false, suffix);
     }
 
     public Path pathOf(String suffix) {
@@ -122,13 +126,36 @@ public final class Segment {
     }
 
     /** What of it may be served as it is. */
-    public VerifiedBytes proven() {
+    public VerifiedRange proven() {
         return proven;
     }
 
     public AppendFile file() throws IOException {
         AppendFile opened = file;
         return opened != null ? opened : openFile();
+    }
+
+    /** The file, for a reader that may still use it after the read has returned. */
+    public AppendFile serve() throws IOException {
+        wasServed = true;
+        return file();
+    }
+
+    boolean wasServed() {
+        return wasServed;
+    }
+
+    /** Keeps its files until {@link #unpin}, even if it leaves the log. On the log's loop. */
+    public void pin() {
+        pins.incrementAndGet();
+    }
+
+    public void unpin() {
+        pins.decrementAndGet();
+    }
+
+    public boolean isPinned() {
+        return pins.get() > 0;
     }
 
     private synchronized AppendFile openFile() throws IOException {
@@ -355,14 +382,13 @@ public final class Segment {
         indexes.rename(name);
     }
 
+    /** Deletes the files. An open log file stays readable until {@link #close}. */
     public synchronized void deleteRenamed() throws IOException {
-        isDeleted = true;
-        AppendFile opened = file;
-        if (opened != null) {
-            opened.close();
+        if (!isDeleted) {
+            isDeleted = true;
+            disk.delete(pathOf(LogFiles.LOG + renamedTo));
+            indexes.delete();
         }
-        disk.delete(pathOf(LogFiles.LOG + renamedTo));
-        indexes.delete();
     }
 
     /**

@@ -13,6 +13,7 @@ public final class SegmentBatches {
 
     private final Segment segment;
     private final long endPosition;
+    private final long batchBytesMax;
     private final BatchHeader header = new BatchHeader();
     private ByteBuffer buffer;
 
@@ -26,8 +27,11 @@ public final class SegmentBatches {
     /**
      * @param fromOffset where to begin, with the batch that holds it
      * @param buffer what is read into, unless a batch needs more
+     * @param batchBytesMax the largest batch that fits into the heap
      */
-    public SegmentBatches(Segment segment, long fromOffset, ByteBuffer buffer) throws IOException {
+    public SegmentBatches(Segment segment, long fromOffset, ByteBuffer buffer, long batchBytesMax)
+            throws IOException {
+        this.batchBytesMax = batchBytesMax;
         this.segment = segment;
         this.endPosition = segment.sizeBytes();
         this.buffer = buffer.clear().limit(0);
@@ -62,6 +66,9 @@ public final class SegmentBatches {
         if (!isNext) {
             throw damaged(at, "no batch begins there");
         }
+        if (sizeBytes > batchBytesMax) {
+            throw tooLarge(at, sizeBytes);
+        }
         fetch(sizeBytes);
         header.wrap(buffer, position);
         if (!header.isCrcValid()) {
@@ -89,6 +96,16 @@ public final class SegmentBatches {
         if (buffer.limit() < bytes) {
             throw damaged(at, "the file ends early");
         }
+    }
+
+    /** The length itself may be damaged, and a repair would then help. */
+    private IOException tooLarge(long at, int sizeBytes) throws IOException {
+        if (!new BatchBody().isWhole(segment.file(), at, sizeBytes)) {
+            return damaged(at, "the batch's checksum does not match");
+        }
+        return new IOException(
+                "the batch at offset %d has %d bytes, and the heap allows %d: raise TAFFRAIL_HEAP"
+                        .formatted(nextOffset, sizeBytes, batchBytesMax));
     }
 
     private DamagedLogException damaged(long at, String what) throws IOException {

@@ -61,6 +61,11 @@ public final class LogFixture {
                             }
 
                             @Override
+                            public void lowerCleanOffset(long offset) {
+                                // No checkpoint has it.
+                            }
+
+                            @Override
                             public void forgetLog() {
                                 // No journal has anything of it.
                             }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 /** A segment of which 1,000 bytes were found on the disk. */
-class VerifiedBytesTest {
+class VerifiedRangeTest {
 
-    private final VerifiedBytes proven = new VerifiedBytes(1_000);
+    private final VerifiedRange proven = new VerifiedRange(1_000);
 
     @Test
     void whatWasReadIsNotReadAgain() {

@@ -1,0 +1,114 @@
+package io.taffrail.broker.storage.log;
+
+import io.taffrail.broker.storage.compact.ClosedSegment;
+import io.taffrail.broker.storage.segment.BatchScanner;
+import io.taffrail.broker.storage.segment.Segment;
+import io.taffrail.protocol.records.BatchHeader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which segments of a compacted log must come from another replica to repair one of them. Replicas
+ * compact independently, and a mix of their segments can have a value without its tombstone:
+ *
+ * <ul>
+ *   <li>The other replica may have a value whose tombstone is gone here. So the range ends with the
+ *       last segment that has lost records here.
+ *   <li>It may have dropped a tombstone whose value is still here. So the range begins at the start
+ *       of the log, unless all of it is compacted here.
+ * </ul>
+ *
+ * <p>Lives on the loop that owns the log.
+ */
+public final class RewritePlan {
+
+    private final LogState state;
+    private final Inspection damage;
+    private final BooleanSupplier isCancelled;
+
+    /** The search goes through them from the newest. */
+    private final List<Segment> segments;
+
+    private @Nullable BatchScanner scanner;
+    private long fromOffset;
+
+    RewritePlan(LogState state, Inspection damage, BooleanSupplier isCancelled) {
+        this.state = state;
+        this.damage = damage;
+        this.isCancelled = isCancelled;
+        this.segments = new ArrayList<>(state.segments);
+    }
+
+    /**
+     * Searches for the end of the range.
+     *
+     * @param batchesMax how many headers to read now
+     * @return whether the plan is complete
+     */
+    public boolean search(int batchesMax) throws IOException {
+        for (int i = 0; i < batchesMax; i++) {
+            Segment segment = last();
+            if (segments.size() == 1 || segment.baseOffset() <= damage.segmentBaseOffset()) {
+                return true;
+            }
+            BatchScanner at = scanner;
+            if (at == null) {
+                at = segment.scanFrom(segment.baseOffset(), segment.sizeBytes());
+                scanner = at;
+            }
+            if (at.next()) {
+                if (hasLostRecords(at.header())) {
+                    return true;
+                }
+            } else if (at.fault() != null) {
+                return true;
+            } else {
+                segments.removeLast();
+                scanner = null;
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasLostRecords(BatchHeader batch) {
+        return batch.recordCount() <= batch.lastOffsetDelta();
+    }
+
+    Segment last() {
+        return segments.getLast();
+    }
+
+    /** Newest first; none unless all of them are closed. */
+    List<Inspection> parts(List<ClosedSegment> closed) {
+        int count = state.segments.indexOf(last()) + 1;
+        if (count == 0 || count > closed.size()) {
+            return List.of();
+        }
+        boolean isClean = closed.get(count - 1).endOffset() <= state.compacted.cleanOffset();
+        fromOffset = isClean ? damage.offset() : 0;
+        var parts = new ArrayList<Inspection>();
+        for (ClosedSegment each : closed.subList(0, count)) {
+            if (each.endOffset() > Math.max(fromOffset, state.logStartOffset)) {
+                boolean keepsOwnStart = isClean && each.baseOffset() == damage.segmentBaseOffset();
+                parts.addFirst(keepsOwnStart ? damage : Inspection.of(each.baseOffset()));
+            }
+        }
+        return parts;
+    }
+
+    /** Where the range begins, once {@link #parts} has decided it. */
+    long fromOffset() {
+        return fromOffset;
+    }
+
+    Inspection damage() {
+        return damage;
+    }
+
+    public boolean isCancelled() {
+        return isCancelled.getAsBoolean();
+    }
+}

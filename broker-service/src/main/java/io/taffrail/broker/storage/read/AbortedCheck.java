@@ -1,0 +1,172 @@
+package io.taffrail.broker.storage.read;
+
+import io.taffrail.broker.storage.DamagedLogException;
+import io.taffrail.broker.storage.LogFiles;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
+import io.taffrail.broker.storage.segment.AbortedTransaction;
+import io.taffrail.broker.storage.segment.BatchScanner;
+import io.taffrail.broker.storage.segment.Segment;
+import io.taffrail.broker.storage.segment.VerifiedRange;
+import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.TransactionMarker;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares the index of aborted transactions with the log, before its entries from an earlier run
+ * are first used. The index has no checksum, and a missing or truncated file looks like one of a
+ * segment with fewer aborts. Where the two differ, readers get what the log says. Any thread.
+ */
+public final class AbortedCheck {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AbortedCheck.class);
+    private static final int READ_BYTES = 256 * 1024;
+
+    /** How many transactions are compared at once behind those that a reader asked for. */
+    private static final int AHEAD_MAX = 10_000;
+
+    private final VerifiedRange verified;
+    private long wrongFromOffset = Long.MAX_VALUE;
+
+    /** A transaction, from the first of its batches that a scan met. */
+    private record Ended(long producerId, long firstOffset, long markerOffset, boolean isAborted) {}
+
+    /**
+     * @param trustedFromOffset this run has written the entries for all later records
+     */
+    public AbortedCheck(long trustedFromOffset) {
+        this.verified = new VerifiedRange(trustedFromOffset);
+    }
+
+    public void truncateTo(long endOffset) {
+        verified.cut(endOffset);
+    }
+
+    /** Whether nothing from the offset on needs a check. */
+    boolean trusts(long offset) {
+        return verified.unprovenFrom(offset, Long.MAX_VALUE) == Long.MAX_VALUE;
+    }
+
+    /** From where the index must be rebuilt; {@link Long#MAX_VALUE} if no fault was found. */
+    public synchronized long wrongFromOffset() {
+        return wrongFromOffset;
+    }
+
+    /** The aborted transactions with records between the offsets if the index is wrong, or null. */
+    @Nullable List<AbortedTransaction> correction(LogView view, long fromOffset, long toOffset)
+            throws IOException {
+        // Compaction leaves no aborted record.
+        long from =
+                Math.max(
+                        fromOffset,
+                        Math.max(view.logStartOffset(), view.compacted().cleanOffset()));
+        if (from >= toOffset || verified.unprovenFrom(from, toOffset) >= toOffset) {
+            return null;
+        }
+        var ended = new ArrayList<Ended>();
+        long decidedUpTo;
+        try {
+            decidedUpTo = scan(view, from, toOffset, ended);
+        } catch (DamagedLogException e) {
+            // The reader that reaches the damage reports it; until then only the index can tell.
+            return null;
+        }
+        long comparedUpTo = Math.max(toOffset, decidedUpTo);
+        if (agree(ended, view.indexedBetween(from, comparedUpTo), comparedUpTo)) {
+            verified.add(fromOffset, decidedUpTo);
+            return null;
+        }
+        report(view, from);
+        return ended.stream()
+                .filter(each -> each.isAborted && each.firstOffset < toOffset)
+                .map(each ->
+                        new AbortedTransaction(
+                                each.producerId,
+                                each.firstOffset,
+                                each.markerOffset,
+                                each.firstOffset))
+                .toList();
+    }
+
+    /**
+     * Reads until the transactions with records before {@code toOffset} have ended.
+     *
+     * @return the offset before which every transaction that was met is in the list
+     */
+    private static long scan(LogView view, long fromOffset, long toOffset, List<Ended> ended)
+            throws IOException {
+        // The first offset by producer, oldest first.
+        var open = new LinkedHashMap<Long, Long>();
+        long next = fromOffset;
+        long trackedUpTo = fromOffset;
+        while ((next < toOffset || !open.isEmpty() && open.firstEntry().getValue() < toOffset)
+                && view.read(next, READ_BYTES, Long.MAX_VALUE, true) instanceof LogSlice slice
+                && slice.file() instanceof AppendFile file) {
+            var scanner =
+                    new BatchScanner(
+                            file, slice.position(), slice.position() + slice.sizeInBytes(), 0);
+            BatchHeader header = scanner.header();
+            while (scanner.next()) {
+                boolean isTracked = next < toOffset || ended.size() < AHEAD_MAX;
+                next = header.nextOffset();
+                trackedUpTo = isTracked ? next : trackedUpTo;
+                if (header.isControl()) {
+                    TransactionMarker marker = scanner.marker();
+                    Long first = marker == null ? null : open.remove(header.producerId());
+                    if (marker != null && first != null) {
+                        ended.add(
+                                new Ended(
+                                        header.producerId(),
+                                        first,
+                                        header.baseOffset(),
+                                        !marker.isCommit()));
+                    }
+                } else if (isTracked
+                        && header.isTransactional()
+                        && header.baseOffset() >= view.compacted().cleanOffset()) {
+                    open.putIfAbsent(header.producerId(), header.baseOffset());
+                }
+            }
+            scanner.throwIfFaulty();
+        }
+        return open.isEmpty() ? trackedUpTo : open.firstEntry().getValue();
+    }
+
+    private static boolean agree(
+            List<Ended> ended, List<AbortedTransaction> indexed, long toOffset) {
+        Map<Long, TreeMap<Long, Long>> markerOffsets = new HashMap<>();
+        for (AbortedTransaction each : indexed) {
+            markerOffsets
+                    .computeIfAbsent(each.producerId(), _ -> new TreeMap<>())
+                    .merge(each.firstOffset(), each.lastOffset(), Math::max);
+        }
+        for (Ended each : ended) {
+            TreeMap<Long, Long> ofProducer = markerOffsets.get(each.producerId);
+            var entry = ofProducer == null ? null : ofProducer.floorEntry(each.firstOffset);
+            boolean isIndexed = entry != null && entry.getValue() > each.firstOffset;
+            if (each.firstOffset < toOffset && isIndexed != each.isAborted) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private synchronized void report(LogView view, long offset) {
+        Segment segment = view.segment(view.slotOf(offset));
+        if (wrongFromOffset == Long.MAX_VALUE) {
+            LOG.warn(
+                    "{} or a later index of aborted transactions is missing or wrong: reads use the log instead, and the next clean shutdown rebuilds the index",
+                    segment.pathOf(LogFiles.ABORTED_INDEX));
+        }
+        wrongFromOffset = Math.min(wrongFromOffset, segment.baseOffset());
+    }
+}
