@@ -4,12 +4,14 @@ import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.NodeAdmitted;
 import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.decide.FeatureRules;
+import io.taffrail.controller.liveness.NodeWatch;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.message.BrokerRegistrationResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -25,9 +27,11 @@ final class BrokerRegistrationHandler implements ApiHandler {
     private static final long TIMEOUT_MS = 10_000;
 
     private final Proposer proposer;
+    private final NodeWatch watch;
 
-    BrokerRegistrationHandler(Proposer proposer) {
+    BrokerRegistrationHandler(Proposer proposer, NodeWatch watch) {
         this.proposer = proposer;
+        this.watch = watch;
     }
 
     @Override
@@ -59,7 +63,12 @@ final class BrokerRegistrationHandler implements ApiHandler {
                         request.rack(),
                         request.logDirs().stream().map(Ids::kernel).toList(),
                         levels(request));
-        proposer.propose(command, "Node:" + request.brokerId(), TIMEOUT_MS)
+        watch.objection(command, request.previousBrokerEpoch())
+                .thenCompose(objection ->
+                        objection.isPresent()
+                                ? CompletableFuture.<CommandReply>completedFuture(objection.get())
+                                : proposer.propose(
+                                        command, "Node:" + request.brokerId(), TIMEOUT_MS))
                 .thenAccept(reply -> exchange.respond(response(reply)));
     }
 

@@ -18,6 +18,7 @@ import io.taffrail.controller.command.ControllerCommand.PartitionName;
 import io.taffrail.controller.command.ControllerCommand.ReassignPartitions;
 import io.taffrail.controller.command.ControllerCommand.Reassignment;
 import io.taffrail.controller.command.ControllerCommand.RegisterNode;
+import io.taffrail.controller.command.ControllerCommand.ReportReplicas;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
 import io.taffrail.controller.command.ControllerCommand.UnregisterNode;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
@@ -25,6 +26,7 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
+import io.taffrail.kernel.metadata.ReplicaReport;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.UnreadableMetadata;
 import java.nio.ByteBuffer;
@@ -142,6 +144,10 @@ public final class CommandCodec {
                         c.partitions() == null ? List.of() : c.partitions(),
                         partition -> write(out, partition));
             }
+            case ReportReplicas c -> {
+                node(out, 23, c.nodeId(), c.epoch());
+                out.list(c.reports(), report -> report.write(out));
+            }
             case AccessCommand c -> AccessCommandCodec.write(out, c);
         }
     }
@@ -177,6 +183,9 @@ public final class CommandCodec {
             case 15 -> new ReassignPartitions(in.bool(), in.list(() -> readReassignment(in)));
             case 16 -> readRegistration(in, true);
             case 17 -> new CreateCluster((short) in.integer());
+            case 23 ->
+                    new ReportReplicas(
+                            in.integer(), in.number(), in.list(() -> ReplicaReport.read(in)));
             default -> {
                 AccessCommand aboutAccess = AccessCommandCodec.read(in, tag);
                 if (aboutAccess == null) {

@@ -48,6 +48,16 @@ public sealed interface CommandReply {
         }
     }
 
+    /**
+     * @param partitionEpochs for each report, the partition epoch after it, or {@code
+     *     ReplicaReport.REJECTED}
+     */
+    record ReportsApplied(List<Integer> partitionEpochs) implements CommandReply {
+        public ReportsApplied {
+            partitionEpochs = List.copyOf(partitionEpochs);
+        }
+    }
+
     record ProducerIds(long first, int count) implements CommandReply {}
 
     /**

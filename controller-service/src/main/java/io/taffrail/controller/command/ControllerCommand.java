@@ -7,6 +7,7 @@ import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Endpoint;
+import io.taffrail.kernel.metadata.ReplicaReport;
 import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.List;
 import java.util.Map;
@@ -130,6 +131,14 @@ public sealed interface ControllerCommand {
             implements ControllerCommand {
         public AlterPartitions {
             proposals = List.copyOf(proposals);
+        }
+    }
+
+    /** A broker reports the state of its replicas; each partition is decided by itself. */
+    record ReportReplicas(int nodeId, long epoch, List<ReplicaReport> reports)
+            implements ControllerCommand {
+        public ReportReplicas {
+            reports = List.copyOf(reports);
         }
     }
 

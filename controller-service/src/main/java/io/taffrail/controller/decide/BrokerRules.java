@@ -80,7 +80,7 @@ final class BrokerRules {
         List<MetadataEvent> elections =
                 ElectionRules.whenGone(image, id, ChangeReason.LEADER_FENCED);
         events.addAll(elections);
-        if (present != null && hasLostADisk(present, command)) {
+        if (present != null && hasLostItsLogs(image, present, command)) {
             MetadataImage without = image;
             for (MetadataEvent event : events) {
                 without = without.evolve(event, index);
@@ -186,11 +186,17 @@ final class BrokerRules {
     }
 
     /**
-     * Whether one of the directories that the node had is not there any more. Which replicas lay on
-     * it is not known here, so none of the node's is counted on.
+     * Whether none of the node's replicas can be trusted. A broker that keeps one directory reports
+     * the replicas that it has lost; below the level of such reports, one lost directory counts as
+     * all.
      */
-    private static boolean hasLostADisk(NodeImage present, RegisterNode command) {
-        return !command.logDirectories().containsAll(present.logDirectories());
+    private static boolean hasLostItsLogs(
+            MetadataImage image, NodeImage present, RegisterNode command) {
+        boolean reportsLosses =
+                image.hasReplicaReports()
+                        && !Collections.disjoint(
+                                present.logDirectories(), command.logDirectories());
+        return !reportsLosses && !command.logDirectories().containsAll(present.logDirectories());
     }
 
     /**

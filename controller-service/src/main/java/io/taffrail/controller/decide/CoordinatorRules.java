@@ -84,6 +84,7 @@ final class CoordinatorRules {
                     PartitionChanged _,
                     MetadataEvent.ConfigChanged _,
                     MetadataEvent.AccessEvent _,
+                    MetadataEvent.RecoveryEvent _,
                     MetadataEvent.ProducerIdsAllocated _ ->
                     false;
         };

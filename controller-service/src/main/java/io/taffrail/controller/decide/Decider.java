@@ -22,6 +22,7 @@ import io.taffrail.controller.command.ControllerCommand.FenceNode;
 import io.taffrail.controller.command.ControllerCommand.ReassignPartitions;
 import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.command.ControllerCommand.RemoveAcls;
+import io.taffrail.controller.command.ControllerCommand.ReportReplicas;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
 import io.taffrail.controller.command.ControllerCommand.UnregisterNode;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
@@ -53,6 +54,7 @@ public final class Decider {
     public static Decision<MetadataEvent, CommandReply> decide(
             MetadataImage image, long index, StampedCommand stamped) {
         var decision = decided(image, index, stamped);
+        decision = LongestLogRules.completing(image, index, decision);
         decision = ReassignmentRules.completing(image, index, decision);
         decision = DrainRules.completing(image, index, decision);
         return CoordinatorRules.completing(image, index, decision);
@@ -77,7 +79,8 @@ public final class Decider {
             case BeginShutdown c -> BrokerRules.beginShutdown(image, c);
             case UnregisterNode c -> BrokerRules.unregister(image, c);
             case AlterPartitions c -> IsrRules.alter(image, c);
-            case AllocateProducerIds c -> allocateProducerIds(image, c);
+            case ReportReplicas c -> ReplicaReportRules.apply(image, c);
+            case AllocateProducerIds c -> allocateProducerIds(image, c, stamp.nowMs());
             case ElectLeaders c -> RequestedElections.elect(image, c);
             case ReassignPartitions c -> ReassignmentRules.reassign(image, c);
             case UpdateFeature c -> FeatureRules.update(image, c);
@@ -102,12 +105,15 @@ public final class Decider {
     }
 
     private static Decision<MetadataEvent, CommandReply> allocateProducerIds(
-            MetadataImage image, AllocateProducerIds command) {
+            MetadataImage image, AllocateProducerIds command, long nowMs) {
         var stale = BrokerRules.staleness(image, command.nodeId(), command.epoch());
         if (stale.isPresent()) {
             return Decision.unchanged(stale.get());
         }
-        long first = image.nextProducerId();
+        // One block for each millisecond, so that restored metadata repeats no id. They stay below
+        // 2^53.
+        long floor = image.hasReplicaReports() ? nowMs * PRODUCER_IDS_COUNT : 0;
+        long first = Math.max(image.nextProducerId(), floor);
         if (first > Long.MAX_VALUE - PRODUCER_IDS_COUNT) {
             return Decision.unchanged(
                     Refused.because(

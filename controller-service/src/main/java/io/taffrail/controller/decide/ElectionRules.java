@@ -8,6 +8,7 @@ import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ final class ElectionRules {
     private final MetadataImage image;
     private final Set<Integer> draining;
 
-    private ElectionRules(MetadataImage image) {
+    ElectionRules(MetadataImage image) {
         this.image = image;
         this.eligible = new EligibleReplicas(image);
         this.draining = DrainRules.draining(image);
@@ -117,14 +118,44 @@ final class ElectionRules {
     static @Nullable Elected uncleanly(
             MetadataImage image, String topic, PartitionImage partition) {
         var rules = new ElectionRules(image);
-        return rules.elect(
-                topic,
-                partition,
-                partition.isr(),
-                partition.elr(),
-                rules.eligible::isActive,
-                ChangeReason.LEADER_ELECTED,
-                true);
+        Elected longest = rules.logsOf(topic, partition).longestUnclean(rules.eligible::isActive);
+        return longest != null
+                ? longest
+                : rules.elect(
+                        topic,
+                        partition,
+                        partition.isr(),
+                        partition.elr(),
+                        rules.eligible::isActive,
+                        ChangeReason.LEADER_ELECTED,
+                        true);
+    }
+
+    /** The partition without that replica in its ISR and ELR, and with another leader if it led. */
+    PartitionImage disqualify(String topic, PartitionImage partition, int nodeId) {
+        List<Integer> isr = except(partition.isr(), nodeId);
+        List<Integer> elr = except(partition.elr(), nodeId);
+        if (partition.leader() != nodeId) {
+            return partition.withIsr(isr, elr);
+        }
+        // From the state without the replica, or it would pass from the ISR to the ELR.
+        Elected elected =
+                elect(
+                        topic,
+                        partition.withIsr(isr, elr),
+                        isr,
+                        elr,
+                        eligible::isActive,
+                        ChangeReason.LEADER_ELECTED,
+                        false);
+        return elected != null
+                ? elected.partition()
+                : partition.withLeader(PartitionImage.NO_LEADER, isr, elr);
+    }
+
+    private LongestLogRules logsOf(String topic, PartitionImage partition) {
+        return new LongestLogRules(
+                image, Objects.requireNonNull(image.topic(topic)).id(), partition);
     }
 
     private interface Rule {
@@ -181,7 +212,10 @@ final class ElectionRules {
             List<Integer> elr,
             IntPredicate canLead,
             ChangeReason reason) {
-        return elect(topic, partition, isr, elr, canLead, reason, eligible.mayBeUnclean(topic));
+        // Once logs are being compared, an unclean election follows from their reports.
+        boolean mayBeUnclean =
+                eligible.mayBeUnclean(topic) && !logsOf(topic, partition).hasReports();
+        return elect(topic, partition, isr, elr, canLead, reason, mayBeUnclean);
     }
 
     private @Nullable Elected elect(

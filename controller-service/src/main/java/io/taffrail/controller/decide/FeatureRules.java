@@ -7,6 +7,7 @@ import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AccessCommand;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
+import io.taffrail.controller.command.ControllerCommand.ReportReplicas;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.fault.Rejection;
@@ -138,6 +139,9 @@ public final class FeatureRules {
     }
 
     private static short levelNeeded(ControllerCommand command) {
+        if (command instanceof ReportReplicas) {
+            return RulesLevels.REPLICA_REPORTS;
+        }
         if (command instanceof AccessCommand) {
             return AgreedSettings.LEVEL;
         }

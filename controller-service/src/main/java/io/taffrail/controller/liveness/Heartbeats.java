@@ -1,9 +1,12 @@
 package io.taffrail.controller.liveness;
 
+import io.taffrail.controller.command.CommandReply.Refused;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.BeginShutdown;
 import io.taffrail.controller.command.ControllerCommand.FenceNode;
+import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import java.util.ArrayList;
@@ -58,6 +61,43 @@ public final class Heartbeats {
     public boolean heard(int nodeId, long epoch, Object connection, long nowMs) {
         Session before = sessions.put(nodeId, new Session(epoch, nowMs, connection));
         return before == null || !connection.equals(before.connection());
+    }
+
+    /**
+     * Rejects a broker that shares its id and its directory ids with another process, as a clone of
+     * a volume does. The log cannot decide this: it does not know who is connected.
+     *
+     * @param previousEpoch the registration that the process had before, or -1
+     */
+    public Optional<Refused> objection(
+            MetadataImage image, RegisterNode command, long previousEpoch, long nowMs) {
+        NodeImage present = image.node(command.nodeId());
+        if (present == null
+                || command.logDirectories().isEmpty()
+                || present.incarnationId().equals(command.incarnationId())) {
+            return Optional.empty();
+        }
+        if (previousEpoch >= 0 && present.epoch() > previousEpoch) {
+            return Optional.of(
+                    Refused.because(
+                            Rejection.STALE_BROKER_EPOCH,
+                            "another process has replaced broker %d",
+                            present.id()));
+        }
+        Session session = sessions.get(present.id());
+        boolean isConnected =
+                session != null
+                        && session.connection() != null
+                        && session.epoch() == present.epoch()
+                        && nowMs - session.heardMs() < sessionTimeoutMs;
+        return isConnected
+                ? Optional.of(
+                        Refused.because(
+                                Rejection.DUPLICATE_BROKER_REGISTRATION,
+                                "broker %d is alive at %s",
+                                present.id(),
+                                present.endpoints()))
+                : Optional.empty();
     }
 
     /** What should change after that heartbeat, if anything. */

@@ -1,13 +1,17 @@
 package io.taffrail.controller.liveness;
 
 import io.taffrail.controller.command.CommandReply;
+import io.taffrail.controller.command.CommandReply.Refused;
 import io.taffrail.controller.command.ControllerCommand;
+import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.liveness.Heartbeats.Heartbeat;
 import io.taffrail.controller.quorum.MetadataLog;
 import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -57,6 +61,17 @@ public final class NodeWatch implements MetadataLog.Listener {
             Heartbeats.wish(log.image(), heartbeat)
                     .ifPresentOrElse(command -> propose(command, _ -> onDone.run()), onDone);
         });
+    }
+
+    /** As {@link Heartbeats#objection}; completes on the loop. */
+    public CompletableFuture<Optional<Refused>> objection(
+            RegisterNode command, long previousEpoch) {
+        return CompletableFuture.supplyAsync(
+                () ->
+                        log.isLeader()
+                                ? heartbeats.objection(log.image(), command, previousEpoch, nowMs())
+                                : Optional.empty(),
+                loop::execute);
     }
 
     /** The node's connection has ended. */

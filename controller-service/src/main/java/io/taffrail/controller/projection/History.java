@@ -4,6 +4,7 @@ import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.LogReport;
 import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.AccessEvent;
@@ -23,6 +24,8 @@ import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionsAdded;
 import io.taffrail.kernel.metadata.MetadataEvent.ProducerIdsAllocated;
 import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.RecoveryRestored;
+import io.taffrail.kernel.metadata.MetadataEvent.ReplicaReported;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicDeleted;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -142,6 +145,28 @@ final class History {
                             Map.of("level", image.featureLevel(e.feature())),
                             Map.of("level", e.level()));
             case AccessEvent e -> access(e, image);
+            case ReplicaReported e -> {
+                String topic = Objects.requireNonNull(image.topic(e.topicId())).name();
+                var facts = new LinkedHashMap<String, Object>();
+                facts.put("lastEpoch", e.log().lastEpoch());
+                facts.put("endOffset", e.log().endOffset());
+                facts.put(
+                        "committedEnd",
+                        e.log().committedEnd() == LogReport.UNKNOWN_END
+                                ? null
+                                : e.log().committedEnd());
+                yield new Told(
+                        "REPLICA_REPORTED",
+                        "PARTITION",
+                        topic + "-" + e.partition(),
+                        topic,
+                        e.nodeId(),
+                        e.log().condition().name(),
+                        null,
+                        facts);
+            }
+            case RecoveryRestored _ ->
+                    throw new IllegalArgumentException("only snapshots have " + event);
         };
     }
 

@@ -203,6 +203,7 @@ public final class ProjectionWriter {
                 case NodeUnregistered e -> nodes.add(e.nodeId());
                 case ProducerIdsAllocated _ -> {}
                 case FeatureLevelChanged _ -> {}
+                case MetadataEvent.RecoveryEvent _ -> {}
                 // The database shows no users: who may read it need not know them.
                 case MetadataEvent.AccessEvent _ -> {}
             }

@@ -321,7 +321,7 @@ class ControllerApiTest {
             var first = one.ask(request, AllocateProducerIdsResponseData.class);
             var second = one.ask(request, AllocateProducerIdsResponseData.class);
             assertThat(second.producerIdStart())
-                    .isEqualTo(first.producerIdStart() + first.producerIdLen());
+                    .isGreaterThanOrEqualTo(first.producerIdStart() + first.producerIdLen());
 
             var stale = request.duplicate().setBrokerEpoch(12_345);
             assertThat(

@@ -41,6 +41,8 @@ import io.taffrail.kernel.access.ResourcePattern;
 import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Endpoint;
+import io.taffrail.kernel.metadata.LogReport;
+import io.taffrail.kernel.metadata.ReplicaReport;
 import io.taffrail.kernel.metadata.UnreadableMetadata;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -104,6 +106,16 @@ class CommandCodecTest {
                                             4,
                                             List.of(new IsrMember(1, -1), new IsrMember(2, 9))))),
                     new AllocateProducerIds(1, 2),
+                    new ControllerCommand.ReportReplicas(
+                            1,
+                            2,
+                            List.of(
+                                    new ReplicaReport(
+                                            new UUID(3, 4),
+                                            5,
+                                            6,
+                                            new LogReport(
+                                                    LogReport.Condition.UNSYNCED, 7, 8, 9, 10)))),
                     new UpdateFeature("taffrail.rules", (short) 1, true),
                     new ElectLeaders(true, null),
                     new ElectLeaders(false, List.of(new PartitionName("orders", 3))),

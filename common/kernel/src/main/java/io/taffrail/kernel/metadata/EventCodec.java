@@ -13,6 +13,8 @@ import io.taffrail.kernel.metadata.MetadataEvent.NodeUnregistered;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionsAdded;
 import io.taffrail.kernel.metadata.MetadataEvent.ProducerIdsAllocated;
+import io.taffrail.kernel.metadata.MetadataEvent.RecoveryRestored;
+import io.taffrail.kernel.metadata.MetadataEvent.ReplicaReported;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicDeleted;
 import java.util.List;
@@ -99,6 +101,25 @@ final class EventCodec {
                 out.number(e.level());
             }
             case AccessEvent e -> AccessCodec.write(out, e);
+            case ReplicaReported e -> {
+                out.u8(22);
+                out.uuid(e.topicId());
+                out.number(e.partition());
+                out.number(e.nodeId());
+                out.number(e.nodeEpoch());
+                out.bool(e.wasEligible());
+                e.log().write(out);
+            }
+            case RecoveryRestored e -> {
+                out.u8(23);
+                out.list(
+                        e.deletions(),
+                        deletion -> {
+                            out.uuid(deletion.topicId());
+                            out.text(deletion.name());
+                        });
+                out.numbers(e.stoppedNodes());
+            }
         }
     }
 
@@ -122,6 +143,17 @@ final class EventCodec {
             case 15 -> new PartitionsAdded(in.uuid(), in.list(() -> readPartition(in, true)));
             case 16 -> new PartitionChanged(in.uuid(), readPartition(in, true), readReason(in));
             case 17, 18, 19, 20, 21 -> AccessCodec.read(in, tag);
+            case 22 ->
+                    new ReplicaReported(
+                            in.uuid(),
+                            in.integer(),
+                            in.integer(),
+                            in.number(),
+                            in.bool(),
+                            LogReport.read(in));
+            case 23 ->
+                    new RecoveryRestored(
+                            in.list(() -> new TopicDeleted(in.uuid(), in.text())), in.numbers());
             default -> throw unknown("event", tag);
         };
     }
@@ -269,6 +301,8 @@ final class EventCodec {
             case REASSIGNMENT_CANCELLED -> 15;
             case LEADER_DRAINED -> 16;
             case COORDINATOR_CHANGED -> 17;
+            case REPLICA_INCOMPLETE -> 18;
+            case LONGEST_LOG_ELECTED -> 19;
         };
     }
 
@@ -292,6 +326,8 @@ final class EventCodec {
             case 15 -> ChangeReason.REASSIGNMENT_CANCELLED;
             case 16 -> ChangeReason.LEADER_DRAINED;
             case 17 -> ChangeReason.COORDINATOR_CHANGED;
+            case 18 -> ChangeReason.REPLICA_INCOMPLETE;
+            case 19 -> ChangeReason.LONGEST_LOG_ELECTED;
             default -> throw unknown("reason of a partition change", number);
         };
     }

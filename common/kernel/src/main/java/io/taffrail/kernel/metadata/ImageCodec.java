@@ -86,6 +86,9 @@ public final class ImageCodec {
         if (image.nextProducerId() > 0) {
             events.add(new ProducerIdsAllocated(-1, image.nextProducerId(), 0));
         }
+        if (image.hasReplicaReports()) {
+            events.addAll(image.recovery().events());
+        }
         return events;
     }
 

@@ -23,6 +23,9 @@ public sealed interface MetadataEvent {
     /** About who may do what, and how much. */
     sealed interface AccessEvent extends MetadataEvent {}
 
+    /** About {@link RecoveryImage} alone. */
+    sealed interface RecoveryEvent extends MetadataEvent {}
+
     /** The first event of a cluster's life. */
     record ClusterCreated(String clusterId) implements MetadataEvent {}
 
@@ -69,6 +72,29 @@ public sealed interface MetadataEvent {
      * @param level the new level; 0 means that the feature is off
      */
     record FeatureLevelChanged(String feature, short level) implements MetadataEvent {}
+
+    /**
+     * A broker has reported its replica of a partition that has no leader.
+     *
+     * @param wasEligible whether the replica left the ISR or ELR because of its report
+     */
+    record ReplicaReported(
+            UUID topicId,
+            int partition,
+            int nodeId,
+            long nodeEpoch,
+            boolean wasEligible,
+            LogReport log)
+            implements RecoveryEvent {}
+
+    /** Occurs in snapshots only: what earlier events have left in the {@link RecoveryImage}. */
+    record RecoveryRestored(List<TopicDeleted> deletions, List<Integer> stoppedNodes)
+            implements RecoveryEvent {
+        public RecoveryRestored {
+            deletions = List.copyOf(deletions);
+            stoppedNodes = List.copyOf(stoppedNodes);
+        }
+    }
 
     record AclAdded(Acl acl) implements AccessEvent {}
 
@@ -121,6 +147,10 @@ public sealed interface MetadataEvent {
         /** Its leader is being drained, and another replica can lead. */
         LEADER_DRAINED,
         /** Another gateway writes to it, or none; the leader stays. */
-        COORDINATOR_CHANGED
+        COORDINATOR_CHANGED,
+        /** A replica may lack records or cannot open its log, and is no longer eligible. */
+        REPLICA_INCOMPLETE,
+        /** No replica was eligible, and the one with the longest log leads. */
+        LONGEST_LOG_ELECTED
     }
 }

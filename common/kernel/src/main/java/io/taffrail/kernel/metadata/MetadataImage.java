@@ -13,6 +13,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ProducerIdsAllocated;
 import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.RecoveryEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicDeleted;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicEvent;
 import java.util.Collection;
@@ -44,6 +45,7 @@ public final class MetadataImage {
                     ConfigsImage.EMPTY,
                     FeaturesImage.EMPTY,
                     AccessImage.EMPTY,
+                    RecoveryImage.EMPTY,
                     0);
 
     private final long appliedIndex;
@@ -53,6 +55,7 @@ public final class MetadataImage {
     private final ConfigsImage configs;
     private final FeaturesImage features;
     private final AccessImage access;
+    private final RecoveryImage recovery;
     private final long nextProducerId;
 
     private MetadataImage(
@@ -63,6 +66,7 @@ public final class MetadataImage {
             ConfigsImage configs,
             FeaturesImage features,
             AccessImage access,
+            RecoveryImage recovery,
             long nextProducerId) {
         this.appliedIndex = appliedIndex;
         this.clusterId = clusterId;
@@ -71,6 +75,7 @@ public final class MetadataImage {
         this.configs = configs;
         this.features = features;
         this.access = access;
+        this.recovery = recovery;
         this.nextProducerId = nextProducerId;
     }
 
@@ -160,6 +165,15 @@ public final class MetadataImage {
         return access;
     }
 
+    public RecoveryImage recovery() {
+        return recovery;
+    }
+
+    /** Whether the cluster is at level {@link RulesLevels#REPLICA_REPORTS} or above. */
+    public boolean hasReplicaReports() {
+        return featureLevel(RulesLevels.FEATURE) >= RulesLevels.REPLICA_REPORTS;
+    }
+
     public long nextProducerId() {
         return nextProducerId;
     }
@@ -181,15 +195,27 @@ public final class MetadataImage {
                 index,
                 appliedIndex,
                 event);
-        return evolved(event).atIndex(index);
+        return evolved(event).with(index, recovery.evolve(event));
     }
 
     /** The same content, known to be current up to that index. */
     public MetadataImage atIndex(long index) {
-        return index == appliedIndex
+        return with(index, recovery);
+    }
+
+    private MetadataImage with(long index, RecoveryImage newRecovery) {
+        return index == appliedIndex && newRecovery == recovery
                 ? this
                 : new MetadataImage(
-                        index, clusterId, topics, nodes, configs, features, access, nextProducerId);
+                        index,
+                        clusterId,
+                        topics,
+                        nodes,
+                        configs,
+                        features,
+                        access,
+                        newRecovery,
+                        nextProducerId);
     }
 
     private MetadataImage evolved(MetadataEvent event) {
@@ -203,6 +229,7 @@ public final class MetadataImage {
                             configs,
                             features,
                             access,
+                            recovery,
                             nextProducerId);
             case TopicEvent about -> with(topics.evolve(about), nodes, configsAfter(about));
             case NodeEvent about -> with(topics, nodes.evolve(about), configs);
@@ -210,6 +237,7 @@ public final class MetadataImage {
             case FeatureLevelChanged changed ->
                     with(features.evolve(changed), access, nextProducerId);
             case AccessEvent about -> with(features, evolved(access, about), nextProducerId);
+            case RecoveryEvent _ -> this;
             case ProducerIdsAllocated ids ->
                     with(features, access, ids.firstProducerId() + ids.count());
         };
@@ -242,6 +270,7 @@ public final class MetadataImage {
                 newConfigs,
                 features,
                 access,
+                recovery,
                 nextProducerId);
     }
 
@@ -255,6 +284,7 @@ public final class MetadataImage {
                 configs,
                 newFeatures,
                 newAccess,
+                recovery,
                 newNextProducerId);
     }
 }

@@ -79,6 +79,11 @@ public record PartitionImage(
         return replicas.contains(nodeId);
     }
 
+    /** Whether that replica is in the ISR or the ELR, so that it can be elected. */
+    public boolean isEligible(int nodeId) {
+        return isr.contains(nodeId) || elr.contains(nodeId);
+    }
+
     /** Whether it is on its way to other replicas (KIP-455). */
     public boolean isReassigning() {
         return !addingReplicas.isEmpty() || !removingReplicas.isEmpty();
@@ -127,6 +132,14 @@ public record PartitionImage(
 
     /** The same partition under another leader: the leader epoch rises, and with it fences. */
     public PartitionImage withLeader(int newLeader, List<Integer> newIsr, List<Integer> newElr) {
+        return withLeader(newLeader, newIsr, newElr, leaderEpoch);
+    }
+
+    /**
+     * @param usedEpoch an epoch that a log contains; the new epoch is higher
+     */
+    public PartitionImage withLeader(
+            int newLeader, List<Integer> newIsr, List<Integer> newElr, int usedEpoch) {
         return new PartitionImage(
                 partition,
                 replicas,
@@ -134,7 +147,7 @@ public record PartitionImage(
                 newElr,
                 lastKnownElr(newIsr, newElr),
                 newLeader,
-                leaderEpoch + 1,
+                Math.max(leaderEpoch, usedEpoch) + 1,
                 partitionEpoch + 1,
                 addingReplicas,
                 removingReplicas,

@@ -16,9 +16,9 @@ public record RulesLevels(short min, short max) {
      * What this build supports. 2: brokers can be drained. 3: coordinators are assigned. 4: the
      * canary's topic is internal. 5: the image has the settings of the controllers' files and of
      * groups, and users, ACLs and quotas; logs are compacted; there are transactions; topics can
-     * ask for registered schemas.
+     * ask for registered schemas. 6: brokers report incomplete replicas.
      */
-    public static final RulesLevels SUPPORTED = new RulesLevels((short) 1, (short) 5);
+    public static final RulesLevels SUPPORTED = new RulesLevels((short) 1, (short) 6);
 
     /** The level from which on gateways coordinate groups. */
     public static final short COORDINATED_GROUPS = 3;
@@ -28,6 +28,12 @@ public record RulesLevels(short min, short max) {
 
     /** The level from which on every node can take part in transactions. */
     public static final short TRANSACTIONS = 5;
+
+    /**
+     * The level from which brokers report incomplete replicas, the metadata remembers deleted
+     * topics, and producer ids follow the clock.
+     */
+    public static final short REPLICA_REPORTS = 6;
 
     public boolean include(short level) {
         return level >= min && level <= max;

@@ -113,6 +113,14 @@ public final class OwnProcess {
         Runtime.getRuntime().halt(EXIT_OUT_OF_MEMORY);
     }
 
+    /** Ends the process for a reason that an operator must deal with. */
+    public static void end(String why) {
+        if (isTaken()) {
+            write(lastLine(why));
+            Runtime.getRuntime().halt(1);
+        }
+    }
+
     /** Ends the process after a bug that was told of already. */
     public static void endBroken() {
         if (isTaken()) {

@@ -289,7 +289,18 @@ class ImageCodecTest {
                 new QuotaChanged(QUOTA, "producer_byte_rate", 1e6),
                 new QuotaChanged(QUOTA, "producer_byte_rate", null),
                 new ApiKeyChanged("k1", KEY),
-                new ApiKeyChanged("k1", null));
+                new ApiKeyChanged("k1", null),
+                new MetadataEvent.ReplicaReported(
+                        new UUID(3, 4),
+                        2,
+                        1,
+                        77,
+                        true,
+                        new LogReport(
+                                LogReport.Condition.DAMAGED, 5, 10, 90, LogReport.UNKNOWN_END)),
+                new MetadataEvent.RecoveryRestored(
+                        List.of(new MetadataEvent.TopicDeleted(new UUID(5, 6), "gone")),
+                        List.of(1, 1000)));
     }
 
     private static NodeImage node(int id) {

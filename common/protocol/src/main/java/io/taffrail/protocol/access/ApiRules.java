@@ -148,6 +148,7 @@ final class ApiRules {
                                         code, Errors.CLUSTER_AUTHORIZATION_FAILED.message())));
 
         rules.put(ApiCatalog.END_OFFSETS, clusterOrClose(CLUSTER_ACTION));
+        rules.put(ApiCatalog.REPORT_REPLICAS, clusterOrClose(CLUSTER_ACTION));
 
         // What only this system has. What is told of nodes, logs and the history is for users too
         // who may describe the cluster or the topic, as Kafka's DescribeLogDirs is.

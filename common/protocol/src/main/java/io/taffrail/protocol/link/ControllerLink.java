@@ -2,6 +2,7 @@ package io.taffrail.protocol.link;
 
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Loop;
+import io.taffrail.kernel.runtime.OwnProcess;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.wire.FollowMetadataRequest;
 import io.taffrail.protocol.wire.FollowMetadataResponse;
@@ -12,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.message.BrokerRegistrationResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -44,11 +44,12 @@ public final class ControllerLink implements AutoCloseable {
     private final NodeClient client;
     private final Loop loop;
     private final FollowedImage followed;
-    private final CompletableFuture<String> discovered = new CompletableFuture<>();
+
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> left = new CompletableFuture<>();
 
     private final ControllerRotation rota;
+    private final DuplicateWait duplicate;
     private volatile long nodeEpoch = -1;
 
     // Owned by the loop.
@@ -69,6 +70,7 @@ public final class ControllerLink implements AutoCloseable {
         this.client = client;
         this.loop = loop;
         this.followed = new FollowedImage(loop);
+        this.duplicate = new DuplicateWait(loop);
         this.rota = new ControllerRotation(config.controllers());
     }
 
@@ -78,8 +80,14 @@ public final class ControllerLink implements AutoCloseable {
      * @return completes on the link's loop with the id of the cluster
      */
     public CompletableFuture<String> discover() {
-        loop.execute(this::findCluster);
-        return discovered;
+        return new ClusterDiscovery(
+                        loop,
+                        rota,
+                        followed,
+                        config.retryMs(),
+                        () -> askMetadata(Lanes.FOLLOW, -1, 0),
+                        () -> phase == Phase.CLOSED)
+                .begin();
     }
 
     /**
@@ -230,37 +238,6 @@ public final class ControllerLink implements AutoCloseable {
                 FollowMetadataResponse.class);
     }
 
-    private void findCluster() {
-        if (phase == Phase.CLOSED) {
-            return;
-        }
-        int thisAttempt = ++attempt;
-        rota.begin();
-        askMetadata(Lanes.FOLLOW, -1, 0)
-                .whenComplete((response, failure) ->
-                        loop.execute(() -> onFound(thisAttempt, response, failure)));
-    }
-
-    private void onFound(
-            int ofAttempt, @Nullable FollowMetadataResponse response, @Nullable Throwable failure) {
-        if (isOver(ofAttempt)) {
-            return;
-        }
-        if (response != null && response.errorCode() == Errors.NONE.code()) {
-            followed.apply(response);
-        }
-        if (followed.now().clusterId().isEmpty()) {
-            // A controller that was started with us needs a moment more than we do.
-            LOG.debug("controller {} does not know its cluster yet", rota.current(), failure);
-            String why = Registration.whyUnknown(response, failure);
-            notices.onUnknown(attempt, rota.current(), why, config.retryMs());
-            rota.pass();
-            loop.schedule(config.retryMs(), this::findCluster);
-        } else {
-            discovered.complete(followed.now().clusterId());
-        }
-    }
-
     private void register() {
         if (phase == Phase.CLOSED) {
             return;
@@ -271,7 +248,8 @@ public final class ControllerLink implements AutoCloseable {
         client.send(
                         rota.current(),
                         Lanes.CONTROL,
-                        Registration.request(config, followed.now().clusterId(), logDirectories),
+                        Registration.request(
+                                config, followed.now().clusterId(), logDirectories, nodeEpoch),
                         config.heartbeatMs() * rota.heartbeatsToRegister(isServing),
                         BrokerRegistrationResponseData.class)
                 .whenComplete((response, failure) ->
@@ -288,15 +266,40 @@ public final class ControllerLink implements AutoCloseable {
         rota.note(response != null);
         if (response == null) {
             retry("cannot be reached: " + (failure == null ? "" : failure.getMessage()));
+        } else if (!logDirectories.isEmpty() && duplicate.isFinal(response.errorCode(), image())) {
+            end(Registration.duplicate(config.nodeId(), image()));
         } else if (response.errorCode() != Errors.NONE.code()) {
             retry("refused to register this node: " + Registration.refusal(response.errorCode()));
+        } else if (nodeEpoch < 0) {
+            onAdmitted(ofAttempt, response.brokerEpoch());
         } else {
-            nodeEpoch = response.brokerEpoch();
-            phase = Phase.REGISTERED;
-            notices.reset();
-            follow(ofAttempt);
-            heartbeat(ofAttempt);
+            RollbackCheck.run(
+                    image(),
+                    askMetadata(Lanes.CONTROL, -1, 0),
+                    loop,
+                    () -> isOver(ofAttempt),
+                    () -> onAdmitted(ofAttempt, response.brokerEpoch()),
+                    this::retry,
+                    this::end);
         }
+    }
+
+    private void onAdmitted(int ofAttempt, long epoch) {
+        duplicate.reset();
+        nodeEpoch = epoch;
+        phase = Phase.REGISTERED;
+        notices.reset();
+        follow(ofAttempt);
+        heartbeat(ofAttempt);
+    }
+
+    /** This process must not take part in the cluster any more. */
+    private void end(String why) {
+        phase = Phase.CLOSED;
+        LOG.error("{}", why);
+        OwnProcess.end(why);
+        left.complete(null);
+        ready.completeExceptionally(new IllegalStateException(why));
     }
 
     private void retry(String why) {
@@ -318,13 +321,8 @@ public final class ControllerLink implements AutoCloseable {
             return;
         }
         var request =
-                new BrokerHeartbeatRequestData()
-                        .setBrokerId(config.nodeId())
-                        .setBrokerEpoch(nodeEpoch)
-                        .setCurrentMetadataOffset(followed.now().appliedIndex())
-                        .setWantFence(
-                                followed.now().appliedIndex() == 0 || wantsFence.getAsBoolean())
-                        .setWantShutDown(isLeaving);
+                Registration.heartbeat(
+                        config, nodeEpoch, image(), wantsFence.getAsBoolean(), isLeaving);
         boolean mayWait = !isServing || isLeaving;
         client.send(
                         rota.current(),
@@ -386,13 +384,11 @@ public final class ControllerLink implements AutoCloseable {
         }
         if (response == null) {
             retry("is no longer followed: " + (failure == null ? "" : failure.getMessage()));
-            return;
-        }
-        if (response.errorCode() != Errors.NONE.code()) {
+        } else if (response.errorCode() != Errors.NONE.code()) {
             retry("refused to be followed: " + Errors.forCode(response.errorCode()));
-            return;
+        } else {
+            followed.apply(response);
+            follow(ofAttempt);
         }
-        followed.apply(response);
-        follow(ofAttempt);
     }
 }

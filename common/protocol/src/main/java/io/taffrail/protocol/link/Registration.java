@@ -1,11 +1,14 @@
 package io.taffrail.protocol.link;
 
 import io.taffrail.kernel.metadata.Endpoint;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.wire.FollowMetadataResponse;
 import java.util.List;
 import java.util.UUID;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -17,15 +20,17 @@ final class Registration {
 
     /**
      * @param clusterId the cluster that the node's data belongs to; empty when it has none yet
+     * @param previousEpoch the registration that this process had before, or -1
      */
     static BrokerRegistrationRequestData request(
-            LinkConfig config, String clusterId, List<UUID> logDirectories) {
+            LinkConfig config, String clusterId, List<UUID> logDirectories, long previousEpoch) {
         var request =
                 new BrokerRegistrationRequestData()
                         .setBrokerId(config.nodeId())
                         .setClusterId(clusterId)
                         .setIncarnationId(kafkaId(config.incarnationId()))
                         .setRack(config.rack())
+                        .setPreviousBrokerEpoch(previousEpoch)
                         .setLogDirs(logDirectories.stream().map(Registration::kafkaId).toList());
         for (Endpoint endpoint : config.endpoints().get()) {
             request.listeners()
@@ -45,6 +50,20 @@ final class Registration {
         return request;
     }
 
+    static BrokerHeartbeatRequestData heartbeat(
+            LinkConfig config,
+            long nodeEpoch,
+            MetadataImage image,
+            boolean wantsFence,
+            boolean isLeaving) {
+        return new BrokerHeartbeatRequestData()
+                .setBrokerId(config.nodeId())
+                .setBrokerEpoch(nodeEpoch)
+                .setCurrentMetadataOffset(image.appliedIndex())
+                .setWantFence(image.appliedIndex() == 0 || wantsFence)
+                .setWantShutDown(isLeaving);
+    }
+
     /** The response has no place for words, so they go into the node's log. */
     static String refusal(short code) {
         Errors error = Errors.forCode(code);
@@ -57,6 +76,13 @@ final class Registration {
                             .formatted(error);
             default -> error.toString();
         };
+    }
+
+    static String duplicate(int nodeId, MetadataImage image) {
+        NodeImage other = image.node(nodeId);
+        return "Another process is registered as broker %d%s. Stop it, or give this broker its own taffrail.broker.node-id and empty log directories."
+                .formatted(
+                        nodeId, other == null ? "" : " (last known at " + other.endpoints() + ")");
     }
 
     /** Why a controller has not said to which cluster it belongs, as the log continues its name. */

@@ -45,6 +45,9 @@ public final class ApiCatalog {
     /** Records that are written once, at the gateway that has their idempotency key. */
     public static final short KEYED_WRITE = 20_010;
 
+    /** Replicas that may be incomplete, and the log ends of partitions without a leader. */
+    public static final short REPORT_REPLICAS = 20_011;
+
     private static final Map<Short, Api> BY_KEY = catalogue();
 
     private ApiCatalog() {}
@@ -125,6 +128,12 @@ public final class ApiCatalog {
                 BrokerCompactionResponse::new);
         add(apis, END_OFFSETS, "EndOffsets", EndOffsetsRequest::new, EndOffsetsResponse::new);
         add(apis, KEYED_WRITE, "KeyedWrite", KeyedWriteRequest::new, KeyedWriteResponse::new);
+        add(
+                apis,
+                REPORT_REPLICAS,
+                "ReportReplicas",
+                ReportReplicasRequest::new,
+                ReportReplicasResponse::new);
         return Map.copyOf(apis);
     }
 

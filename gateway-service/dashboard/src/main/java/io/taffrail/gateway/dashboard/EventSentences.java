@@ -56,6 +56,8 @@ final class EventSentences {
                     Map.entry("LEADER_RETURNED", "broker up again"),
                     Map.entry("LEADER_ELECTED", ""),
                     Map.entry("LEADER_DRAINED", "broker drained"),
+                    Map.entry("REPLICA_INCOMPLETE", "replica incomplete"),
+                    Map.entry("LONGEST_LOG_ELECTED", "longest log elected"),
                     Map.entry("ISR_SHRUNK", "replica lagging"),
                     Map.entry("ISR_EXPANDED", "replica caught up"),
                     Map.entry("REPLICA_FENCED", "broker down"),

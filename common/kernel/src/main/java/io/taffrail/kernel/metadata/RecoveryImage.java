@@ -1,0 +1,152 @@
+package io.taffrail.kernel.metadata;
+
+import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
+import io.taffrail.kernel.metadata.MetadataEvent.NodeShutdownBegun;
+import io.taffrail.kernel.metadata.MetadataEvent.NodeUnfenced;
+import io.taffrail.kernel.metadata.MetadataEvent.NodeUnregistered;
+import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.RecoveryRestored;
+import io.taffrail.kernel.metadata.MetadataEvent.ReplicaReported;
+import io.taffrail.kernel.metadata.MetadataEvent.TopicDeleted;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.pcollections.HashTreePMap;
+import org.pcollections.PMap;
+import org.pcollections.PSet;
+import org.pcollections.PVector;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+import org.pcollections.TreePVector;
+
+/**
+ * The part of a {@link MetadataImage} that brokers check their disks against, and the reports of
+ * replicas whose partition has no leader. Snapshots hold it from level {@link
+ * RulesLevels#REPLICA_REPORTS} on; below that level no decision reads it.
+ */
+public final class RecoveryImage {
+
+    /** A broker that misses more deletions than this sets the older logs aside. */
+    static final int DELETED_TOPICS_MAX = 10_000;
+
+    static final RecoveryImage EMPTY =
+            new RecoveryImage(
+                    TreePVector.empty(), HashTreePMap.empty(), TreePSet.empty(), TreePMap.empty());
+
+    // Oldest first.
+    private final PVector<TopicDeleted> deletions;
+    private final PMap<UUID, String> deletedNames;
+    private final PSet<Integer> stopped;
+    private final PMap<Key, PMap<Integer, ReplicaReported>> reports;
+
+    /** A partition. */
+    public record Key(UUID topicId, int partition) implements Comparable<Key> {
+
+        private static final Comparator<Key> ORDER =
+                Comparator.comparing(Key::topicId).thenComparingInt(Key::partition);
+
+        @Override
+        public int compareTo(Key other) {
+            return ORDER.compare(this, other);
+        }
+    }
+
+    private RecoveryImage(
+            PVector<TopicDeleted> deletions,
+            PMap<UUID, String> deletedNames,
+            PSet<Integer> stopped,
+            PMap<Key, PMap<Integer, ReplicaReported>> reports) {
+        this.deletions = deletions;
+        this.deletedNames = deletedNames;
+        this.stopped = stopped;
+        this.reports = reports;
+    }
+
+    /** Whether that topic is known to have been deleted. False does not mean that it exists. */
+    public boolean wasDeleted(UUID topicId, String name) {
+        return name.equals(deletedNames.get(topicId));
+    }
+
+    /** Whether {@link #wasDeleted} may have forgotten a deletion. */
+    public boolean isFull() {
+        return deletions.size() >= DELETED_TOPICS_MAX;
+    }
+
+    /** Whether the node's latest registration ended with a controlled shutdown. */
+    public boolean hasShutDown(int nodeId) {
+        return stopped.contains(nodeId);
+    }
+
+    /** The partitions that have reports, in a fixed order. */
+    public Set<Key> reported() {
+        return reports.keySet();
+    }
+
+    /** By node id. Empty while the partition has a leader. */
+    public Map<Integer, ReplicaReported> reports(UUID topicId, int partition) {
+        return reports.getOrDefault(new Key(topicId, partition), TreePMap.empty());
+    }
+
+    RecoveryImage evolve(MetadataEvent event) {
+        return switch (event) {
+            case TopicDeleted e -> plus(e).withoutReportsOf(e.topicId());
+            case PartitionChanged e when e.partition().hasLeader() && !reports.isEmpty() ->
+                    with(reports.minus(new Key(e.topicId(), e.partition().partition())));
+            case ReplicaReported e -> {
+                var key = new Key(e.topicId(), e.partition());
+                var before = reports.getOrDefault(key, TreePMap.empty());
+                yield with(reports.plus(key, before.plus(e.nodeId(), e)));
+            }
+            case NodeShutdownBegun e -> withStopped(stopped.plus(e.nodeId()));
+            case NodeRegistered e -> withStopped(stopped.minus(e.node().id()));
+            case NodeUnfenced e -> withStopped(stopped.minus(e.nodeId()));
+            case NodeUnregistered e -> withStopped(stopped.minus(e.nodeId()));
+            // Controllers that start from a snapshot of a lower level have none.
+            case FeatureLevelChanged e when e.level() < RulesLevels.REPLICA_REPORTS ->
+                    with(TreePMap.empty());
+            case RecoveryRestored e -> {
+                RecoveryImage restored = withStopped(TreePSet.from(e.stoppedNodes()));
+                for (TopicDeleted deletion : e.deletions()) {
+                    restored = restored.plus(deletion);
+                }
+                yield restored;
+            }
+            default -> this;
+        };
+    }
+
+    /** The events that make this out of an empty one. */
+    List<MetadataEvent> events() {
+        var events = new ArrayList<MetadataEvent>();
+        events.add(new RecoveryRestored(deletions, List.copyOf(stopped)));
+        reports.values().forEach(ofPartition -> events.addAll(ofPartition.values()));
+        return events;
+    }
+
+    private RecoveryImage plus(TopicDeleted deletion) {
+        return new RecoveryImage(
+                (isFull() ? deletions.minus(0) : deletions).plus(deletion),
+                (isFull() ? deletedNames.minus(deletions.getFirst().topicId()) : deletedNames)
+                        .plus(deletion.topicId(), deletion.name()),
+                stopped,
+                reports);
+    }
+
+    private RecoveryImage withoutReportsOf(UUID topicId) {
+        return with(
+                reports.minusAll(
+                        reported().stream().filter(key -> key.topicId.equals(topicId)).toList()));
+    }
+
+    private RecoveryImage with(PMap<Key, PMap<Integer, ReplicaReported>> newReports) {
+        return new RecoveryImage(deletions, deletedNames, stopped, newReports);
+    }
+
+    private RecoveryImage withStopped(PSet<Integer> newStopped) {
+        return new RecoveryImage(deletions, deletedNames, newStopped, reports);
+    }
+}

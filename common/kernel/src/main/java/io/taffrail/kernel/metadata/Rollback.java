@@ -1,0 +1,46 @@
+package io.taffrail.kernel.metadata;
+
+import org.jspecify.annotations.Nullable;
+
+/** Recognizes metadata that was restored from an older copy, by values that can only grow. */
+public final class Rollback {
+
+    private Rollback() {}
+
+    /**
+     * What the controller has forgotten, or null.
+     *
+     * @param known what a node had before it requested {@code current}
+     */
+    public static @Nullable String between(MetadataImage known, MetadataImage current) {
+        if (!known.clusterId().equals(current.clusterId())) {
+            return "cluster id " + known.clusterId();
+        }
+        if (current.appliedIndex() < known.appliedIndex()) {
+            return "metadata entry " + known.appliedIndex();
+        }
+        if (current.nextProducerId() < known.nextProducerId()) {
+            return "producer id " + (known.nextProducerId() - 1);
+        }
+        boolean knowsDeletions =
+                known.hasReplicaReports()
+                        && current.hasReplicaReports()
+                        && !current.recovery().isFull();
+        for (TopicImage topic : known.topics()) {
+            if (current.topic(topic.id()) == null) {
+                if (knowsDeletions && !current.recovery().wasDeleted(topic.id(), topic.name())) {
+                    return "topic " + topic.name();
+                }
+                continue;
+            }
+            for (PartitionImage before : topic.partitions()) {
+                PartitionImage now = current.partition(topic.id(), before.partition());
+                if (now == null || now.partitionEpoch() < before.partitionEpoch()) {
+                    return "partition epoch %d of %s-%d"
+                            .formatted(before.partitionEpoch(), topic.name(), before.partition());
+                }
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,78 @@
+package io.taffrail.protocol.link;
+
+import io.taffrail.kernel.runtime.Loop;
+import io.taffrail.protocol.wire.FollowMetadataResponse;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Requests the metadata from one controller after the other, before a node registers. */
+final class ClusterDiscovery {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterDiscovery.class);
+
+    private final Loop loop;
+    private final ControllerRotation rota;
+    private final FollowedImage followed;
+    private final long retryMs;
+    private final Supplier<CompletableFuture<FollowMetadataResponse>> request;
+    private final BooleanSupplier isClosed;
+    private final RetryNotices notices = new RetryNotices();
+    private final CompletableFuture<String> discovered = new CompletableFuture<>();
+    private int attempt;
+
+    ClusterDiscovery(
+            Loop loop,
+            ControllerRotation rota,
+            FollowedImage followed,
+            long retryMs,
+            Supplier<CompletableFuture<FollowMetadataResponse>> request,
+            BooleanSupplier isClosed) {
+        this.loop = loop;
+        this.rota = rota;
+        this.followed = followed;
+        this.retryMs = retryMs;
+        this.request = request;
+        this.isClosed = isClosed;
+    }
+
+    /** Completes on the loop with the cluster id. */
+    CompletableFuture<String> begin() {
+        loop.execute(this::attempt);
+        return discovered;
+    }
+
+    private void attempt() {
+        if (!isClosed.getAsBoolean()) {
+            attempt++;
+            rota.begin();
+            request.get()
+                    .whenComplete((response, failure) ->
+                            loop.execute(() -> onResponse(response, failure)));
+        }
+    }
+
+    private void onResponse(
+            @Nullable FollowMetadataResponse response, @Nullable Throwable failure) {
+        if (isClosed.getAsBoolean()) {
+            return;
+        }
+        if (response != null && response.errorCode() == Errors.NONE.code()) {
+            followed.apply(response);
+        }
+        if (followed.now().clusterId().isEmpty()) {
+            // A controller that was started with us needs a moment more than we do.
+            LOG.debug("controller {} does not know its cluster yet", rota.current(), failure);
+            notices.onUnknown(
+                    attempt, rota.current(), Registration.whyUnknown(response, failure), retryMs);
+            rota.pass();
+            loop.schedule(retryMs, this::attempt);
+        } else {
+            discovered.complete(followed.now().clusterId());
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.taffrail.protocol.link;
+
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.Rollback;
+import io.taffrail.kernel.runtime.Loop;
+import io.taffrail.protocol.wire.FollowMetadataResponse;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.Errors;
+
+/** While a node was not connected, its controller may have been restored from an older copy. */
+final class RollbackCheck {
+
+    private RollbackCheck() {}
+
+    /**
+     * Calls at most one of the three outcomes, on the loop.
+     *
+     * @param known what the node had before it requested the whole metadata
+     */
+    static void run(
+            MetadataImage known,
+            CompletableFuture<FollowMetadataResponse> whole,
+            Loop loop,
+            BooleanSupplier isOver,
+            Runnable onCurrent,
+            Consumer<String> onNoResponse,
+            Consumer<String> onOlder) {
+        whole.whenComplete((response, _) ->
+                loop.execute(() -> {
+                    if (isOver.getAsBoolean()) {
+                        return;
+                    }
+                    if (response == null || response.errorCode() != Errors.NONE.code()) {
+                        onNoResponse.accept("did not return its metadata");
+                        return;
+                    }
+                    String forgotten = Rollback.between(known, response.image());
+                    if (forgotten == null) {
+                        onCurrent.run();
+                    } else {
+                        onOlder.accept(
+                                "The controller's metadata is older than this node's: it lacks %s. Restore the newest copy of the controller's directory, then restart this node (docs/RECOVERY.md)."
+                                        .formatted(forgotten));
+                    }
+                }));
+    }
+}

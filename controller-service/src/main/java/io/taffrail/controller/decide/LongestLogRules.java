@@ -1,0 +1,158 @@
+package io.taffrail.controller.decide;
+
+import io.taffrail.controller.command.CommandReply;
+import io.taffrail.controller.decide.ElectionRules.Elected;
+import io.taffrail.kernel.machine.Decision;
+import io.taffrail.kernel.metadata.LogReport.Condition;
+import io.taffrail.kernel.metadata.MetadataEvent;
+import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
+import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.ReplicaReported;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.RecoveryImage;
+import io.taffrail.kernel.metadata.TopicImage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Elects a leader for a partition that has no eligible replica left, by comparing the logs that its
+ * brokers have reported. A partition that provably lacks committed records everywhere stays offline
+ * until an unclean election.
+ */
+final class LongestLogRules {
+
+    private static final Comparator<ReplicaReported> COMPLETENESS =
+            Comparator.comparing(
+                            (ReplicaReported each) -> each.log().condition() != Condition.DAMAGED)
+                    .thenComparingInt(each -> each.log().lastEpoch())
+                    .thenComparingLong(each -> each.log().endOffset())
+                    .thenComparingLong(each -> each.log().startOffset())
+                    .thenComparing(each -> each.log().condition(), Comparator.reverseOrder());
+
+    private final MetadataImage image;
+    private final PartitionImage partition;
+
+    /** The reports of the replicas' current registrations, in the order of preference. */
+    private final List<ReplicaReported> reports = new ArrayList<>();
+
+    LongestLogRules(MetadataImage image, UUID topicId, PartitionImage partition) {
+        this.image = image;
+        this.partition = partition;
+        Map<Integer, ReplicaReported> stored =
+                image.recovery().reports(topicId, partition.partition());
+        for (int id : partition.replicas()) {
+            ReplicaReported report = stored.get(id);
+            NodeImage node = image.node(id);
+            if (report != null && node != null && node.epoch() == report.nodeEpoch()) {
+                reports.add(report);
+            }
+        }
+    }
+
+    /** The decision with the elections that it makes possible, whatever rule it is by. */
+    static Decision<MetadataEvent, CommandReply> completing(
+            MetadataImage image, long index, Decision<MetadataEvent, CommandReply> decision) {
+        if (image.recovery().reported().isEmpty()
+                && decision.events().stream().noneMatch(ReplicaReported.class::isInstance)) {
+            return decision;
+        }
+        MetadataImage after = image;
+        for (MetadataEvent event : decision.events()) {
+            after = after.evolve(event, index);
+        }
+        var eligible = new EligibleReplicas(after);
+        var events = new ArrayList<>(decision.events());
+        for (RecoveryImage.Key key : after.recovery().reported()) {
+            TopicImage topic = Objects.requireNonNull(after.topic(key.topicId()));
+            var rules =
+                    new LongestLogRules(
+                            after,
+                            topic.id(),
+                            Objects.requireNonNull(topic.partition(key.partition())));
+            Elected elected = rules.longest();
+            if (elected == null
+                    && eligible.mayBeUnclean(topic.name())
+                    && rules.haveActiveReported()) {
+                elected = rules.longestUnclean(eligible::isActive);
+            }
+            if (elected != null) {
+                events.add(new PartitionChanged(topic.id(), elected.partition(), elected.reason()));
+            }
+        }
+        return new Decision<>(events, decision.reply());
+    }
+
+    private @Nullable Elected longest() {
+        if (!partition.isr().isEmpty() || !partition.elr().isEmpty()) {
+            return null;
+        }
+        // After a mere crash, an eligible replica has as much as its topic's settings promise.
+        List<ReplicaReported> crashed =
+                readable()
+                        .filter(each ->
+                                each.wasEligible() && each.log().condition() == Condition.UNSYNCED)
+                        .toList();
+        boolean isKnown =
+                crashed.isEmpty()
+                        ? readable().count() == partition.replicas().size()
+                        : haveActiveReported();
+        if (!isKnown) {
+            return null;
+        }
+        long needed =
+                Stream.concat(
+                                readable().map(each -> each.log().committedEnd()),
+                                crashed.stream().map(each -> each.log().endOffset()))
+                        .reduce(0L, Math::max);
+        List<ReplicaReported> candidates =
+                readable().filter(each -> each.log().endOffset() >= needed).toList();
+        return candidates.stream()
+                .filter(each ->
+                        candidates.stream()
+                                .allMatch(other -> COMPLETENESS.compare(each, other) >= 0))
+                .filter(each -> ReplicaLists.isActive(image, each.nodeId()))
+                .findFirst()
+                .map(best -> elect(best, ChangeReason.LONGEST_LOG_ELECTED))
+                .orElse(null);
+    }
+
+    /** The longest reported log among those that can lead, complete or not; null without one. */
+    @Nullable Elected longestUnclean(IntPredicate canLead) {
+        return readable()
+                .filter(each -> canLead.test(each.nodeId()))
+                .max(COMPLETENESS)
+                .map(best -> elect(best, ChangeReason.UNCLEAN_LEADER_ELECTED))
+                .orElse(null);
+    }
+
+    boolean hasReports() {
+        return !reports.isEmpty();
+    }
+
+    private boolean haveActiveReported() {
+        return partition.replicas().stream()
+                .filter(id -> ReplicaLists.isActive(image, id))
+                .allMatch(id -> reports.stream().anyMatch(each -> each.nodeId() == id));
+    }
+
+    private Stream<ReplicaReported> readable() {
+        return reports.stream().filter(each -> each.log().condition() != Condition.UNAVAILABLE);
+    }
+
+    /** Restored metadata can be behind the logs, whose epochs must not be used again. */
+    private Elected elect(ReplicaReported best, ChangeReason reason) {
+        int usedEpoch = readable().mapToInt(each -> each.log().lastEpoch()).max().orElse(-1);
+        return new Elected(
+                partition.withLeader(best.nodeId(), List.of(best.nodeId()), List.of(), usedEpoch),
+                reason);
+    }
+}

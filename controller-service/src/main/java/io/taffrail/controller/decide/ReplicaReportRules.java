@@ -1,0 +1,101 @@
+package io.taffrail.controller.decide;
+
+import io.taffrail.controller.command.CommandReply;
+import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.CommandReply.ReportsApplied;
+import io.taffrail.controller.command.ControllerCommand.ReportReplicas;
+import io.taffrail.kernel.machine.Decision;
+import io.taffrail.kernel.metadata.LogReport;
+import io.taffrail.kernel.metadata.LogReport.Condition;
+import io.taffrail.kernel.metadata.MetadataEvent;
+import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
+import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.ReplicaReported;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.RecoveryImage;
+import io.taffrail.kernel.metadata.ReplicaReport;
+import io.taffrail.kernel.metadata.TopicImage;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Optional;
+
+/**
+ * Removes replicas from the ISR and ELR that brokers report as incomplete, and keeps the reports of
+ * partitions without a leader for {@link LongestLogRules}.
+ */
+final class ReplicaReportRules {
+
+    private ReplicaReportRules() {}
+
+    static Decision<MetadataEvent, CommandReply> apply(
+            MetadataImage image, ReportReplicas command) {
+        Optional<Refused> stale = BrokerRules.staleness(image, command.nodeId(), command.epoch());
+        if (stale.isPresent()) {
+            return Decision.unchanged(stale.get());
+        }
+        var elections = new ElectionRules(image);
+        var events = new ArrayList<MetadataEvent>();
+        var epochs = new ArrayList<Integer>();
+        var decided = new HashSet<RecoveryImage.Key>();
+        for (ReplicaReport report : command.reports()) {
+            TopicImage topic = image.topic(report.topicId());
+            PartitionImage before = image.partition(report.topicId(), report.partition());
+            if (topic == null
+                    || before == null
+                    || before.partitionEpoch() != report.partitionEpoch()
+                    || !before.hasReplica(command.nodeId())
+                    || !decided.add(new RecoveryImage.Key(topic.id(), before.partition()))) {
+                epochs.add(ReplicaReport.REJECTED);
+                continue;
+            }
+            PartitionImage after = before;
+            int incomplete = incompleteReplica(image, before, command.nodeId(), report.log());
+            if (before.isEligible(incomplete)) {
+                after = elections.disqualify(topic.name(), before, incomplete);
+                events.add(
+                        new PartitionChanged(topic.id(), after, ChangeReason.REPLICA_INCOMPLETE));
+            }
+            if (!after.hasLeader() && report.log().condition() != Condition.AHEAD_OF_LEADER) {
+                ReplicaReported earlier =
+                        image.recovery()
+                                .reports(topic.id(), before.partition())
+                                .get(command.nodeId());
+                boolean wasEligible = after != before || (earlier != null && earlier.wasEligible());
+                events.add(
+                        new ReplicaReported(
+                                topic.id(),
+                                before.partition(),
+                                command.nodeId(),
+                                command.epoch(),
+                                wasEligible,
+                                report.log()));
+            }
+            epochs.add(after.partitionEpoch());
+        }
+        return new Decision<>(events, new ReportsApplied(epochs));
+    }
+
+    /** The replica that the report disqualifies, or -1. */
+    private static int incompleteReplica(
+            MetadataImage image, PartitionImage partition, int reporter, LogReport log) {
+        return switch (log.condition()) {
+            case INTACT -> -1;
+            case UNSYNCED, INCOMPLETE, DAMAGED -> reporter;
+            // Its disk may return, so it stays eligible unless another replica can take over.
+            case UNAVAILABLE ->
+                    partition.replicas().stream()
+                                    .anyMatch(id ->
+                                            id != reporter
+                                                    && partition.isEligible(id)
+                                                    && ReplicaLists.isActive(image, id))
+                            ? reporter
+                            : -1;
+            // Any other replica may have records that an unclean election gave up.
+            case AHEAD_OF_LEADER ->
+                    partition.isEligible(reporter) && partition.leader() != reporter
+                            ? partition.leader()
+                            : -1;
+        };
+    }
+}
