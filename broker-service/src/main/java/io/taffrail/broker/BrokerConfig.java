@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param loops how many loops share the partitions
  * @param properties Kafka's broker settings, such as {@code num.partitions}
  * @param maintenanceMs how often logs are looked after: late syncs, deleted files, checkpoints
+ * @param acceptedLosses the tokens of start-up checks that an operator overrides
  */
 public record BrokerConfig(
         int nodeId,
@@ -39,7 +41,8 @@ public record BrokerConfig(
         List<NodeAddress> controllers,
         int loops,
         Map<String, String> properties,
-        long maintenanceMs) {
+        long maintenanceMs,
+        Set<String> acceptedLosses) {
 
     private static final int GATEWAY_IDS_FROM = 1000;
 

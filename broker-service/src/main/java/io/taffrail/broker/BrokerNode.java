@@ -4,6 +4,7 @@ import io.taffrail.broker.api.BrokerHandlers;
 import io.taffrail.broker.api.RegistryTopic;
 import io.taffrail.broker.api.WireIsrProposals;
 import io.taffrail.broker.api.WirePeers;
+import io.taffrail.broker.api.WireReplicaReports;
 import io.taffrail.broker.link.FetchersByLoop;
 import io.taffrail.broker.partition.CoalescedWork;
 import io.taffrail.broker.partition.Compactor;
@@ -23,11 +24,11 @@ import io.taffrail.broker.schema.RegistryReader;
 import io.taffrail.broker.schema.SchemaChecks;
 import io.taffrail.broker.storage.compact.CompactorActivity;
 import io.taffrail.broker.storage.directory.DiskObserver;
+import io.taffrail.broker.storage.directory.GroupCommit;
 import io.taffrail.broker.storage.directory.LogDirectory;
-import io.taffrail.broker.storage.directory.LogDirs;
+import io.taffrail.broker.storage.directory.StrayLog;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.NodeAccess;
-import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -81,6 +82,7 @@ public final class BrokerNode implements AutoCloseable {
     private final NodeClient client;
     private final ControllerLink link;
     private final NodeAccess access;
+    private final UUID incarnationId = UUID.randomUUID();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
 
     private @Nullable LogDirStore store;
@@ -129,7 +131,7 @@ public final class BrokerNode implements AutoCloseable {
                         new LinkConfig(
                                 config.controllers(),
                                 config.nodeId(),
-                                UUID.randomUUID(),
+                                incarnationId,
                                 () -> endpoints,
                                 config.rack(),
                                 HEARTBEAT_MS,
@@ -142,7 +144,7 @@ public final class BrokerNode implements AutoCloseable {
     public void start() {
         SettingsWarnings.of(config.properties()).forEach(LOG::warn);
         link.discover()
-                .thenAccept(this::open)
+                .thenRun(this::open)
                 .thenCompose(opened -> link.ready())
                 .whenComplete((done, failure) -> {
                     if (failure == null) {
@@ -158,23 +160,18 @@ public final class BrokerNode implements AutoCloseable {
         return ready;
     }
 
-    private synchronized void open(String clusterId) {
+    private synchronized void open() {
         if (isClosed) {
             return;
         }
         try {
-            LogDirs dirs =
-                    LogDirs.open(
-                            Disk.real(),
-                            config.logDirectories(),
-                            config.nodeId(),
-                            clusterId,
-                            UUID::randomUUID,
-                            this::onDirectoryOffline);
-            dirs.unopened()
-                    .forEach((path, why) ->
-                            LOG.error("log directory {} cannot be used: {}", path, why.toString()));
-            var opened = new LogDirStore(dirs, clock, disk);
+            LogDirStore opened =
+                    Recovery.openLogs(
+                            config,
+                            link.image(),
+                            incarnationId,
+                            this::onDirectoryOffline,
+                            directory -> new GroupCommit(directory, clock, disk));
             store = opened;
             var peers = new WirePeers(client, config.nodeId(), link::nodeEpoch, link::image);
             var replicas = new FetchersByLoop(loops.partitions(), peers::leaderSource, throttle);
@@ -249,6 +246,7 @@ public final class BrokerNode implements AutoCloseable {
                 clock,
                 logs,
                 new WireIsrProposals(link, config.nodeId(), loops.isr()),
+                new WireReplicaReports(link, config.nodeId(), loops.isr()),
                 replicas,
                 peers,
                 pauseDetector,
@@ -299,9 +297,7 @@ public final class BrokerNode implements AutoCloseable {
             return;
         }
         local.caughtUp();
-        logs.deleteStrays(
-                id -> link.image().topic(id) != null,
-                name -> local.loopOf(name.topic(), name.partition()));
+
         Recovery.begin(logs, local);
     }
 
@@ -348,6 +344,12 @@ public final class BrokerNode implements AutoCloseable {
     public List<LogStore.DirectoryUse> disks() {
         LogDirStore logs = store;
         return logs == null ? List.of() : logs.disks();
+    }
+
+    /** What its log directories hold besides the logs of replicas. Reads the disks. */
+    public List<StrayLog> strays() {
+        LogDirStore logs = store;
+        return logs == null ? List.of() : logs.strays();
     }
 
     /** The port that the broker listens on, or -1 while it does not. */

@@ -3,19 +3,60 @@ package io.taffrail.broker;
 import io.taffrail.broker.partition.LogDirStore;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.Partitions;
+import io.taffrail.broker.recovery.DoubtLedger;
+import io.taffrail.broker.recovery.StartCheck;
+import io.taffrail.broker.storage.directory.LogDirectory;
+import io.taffrail.broker.storage.directory.LogDirs;
+import io.taffrail.broker.storage.directory.LogSyncs;
+import io.taffrail.kernel.disk.Disk;
+import io.taffrail.kernel.metadata.MetadataImage;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** After a crash, checks the logs at once, so that a start says what it has recovered. */
+/** Opens the log directories at a start, and checks the logs after a crash. */
 final class Recovery {
 
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
 
     private Recovery() {}
 
+    /**
+     * @param image the metadata before this process has registered
+     * @throws IOException with the reason and the remedy, if the broker must not start
+     */
+    static LogDirStore openLogs(
+            BrokerConfig config,
+            MetadataImage image,
+            UUID incarnationId,
+            Consumer<LogDirectory> onOffline,
+            Function<LogDirectory, LogSyncs> syncs)
+            throws IOException {
+        Disk disk = Disk.real();
+        List<Path> paths = config.logDirectories();
+        var check = StartCheck.run(disk, paths, config.nodeId(), image, config.acceptedLosses());
+        LogDirs dirs =
+                LogDirs.open(
+                        disk,
+                        paths,
+                        config.nodeId(),
+                        image.clusterId(),
+                        UUID::randomUUID,
+                        onOffline);
+        dirs.unopened()
+                .forEach((path, why) ->
+                        LOG.error("log directory {} cannot be used: {}", path, why.toString()));
+        return new LogDirStore(dirs, DoubtLedger.begin(disk, dirs, check, incarnationId), syncs);
+    }
+
+    /** At once, so that a start logs what it has recovered. */
     static void begin(LogDirStore logs, Partitions local) {
         List<CompletableFuture<?>> opening = new ArrayList<>();
         for (Partition partition : local.all()) {

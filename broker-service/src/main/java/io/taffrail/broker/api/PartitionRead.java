@@ -71,7 +71,10 @@ final class PartitionRead {
         if (view == null) {
             // Its log is being opened; waiting fetches are woken when it is there.
             partition.open();
-            return data;
+            var assigned = partitions.imageOf(partition.id());
+            return assigned == null || assigned.hasLeader()
+                    ? data
+                    : refuse(data, partition, Errors.NOT_LEADER_OR_FOLLOWER);
         }
         return by.isReplica()
                 ? forReplica(data, partition, view, asked, maxBytes, minOneBatch, by, onAgreed)

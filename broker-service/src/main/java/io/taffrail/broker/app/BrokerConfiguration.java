@@ -13,6 +13,7 @@ import io.taffrail.protocol.security.NodeTrust;
 import io.taffrail.protocol.server.FurtherListener;
 import io.taffrail.protocol.server.SharedListener;
 import java.util.List;
+import java.util.Set;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -94,7 +95,8 @@ public class BrokerConfiguration {
                 controllers,
                 loops(properties),
                 properties.kafka(),
-                properties.maintenanceMs());
+                properties.maintenanceMs(),
+                Set.copyOf(properties.acceptLoss()));
     }
 
     private static int loops(BrokerProperties properties) {

@@ -25,6 +25,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param controllers every controller, as host:port
  * @param loops threads that write to logs; 0 for one for each two processors, and at most 4
  * @param maintenanceMs how often late syncs and checkpoints run, in milliseconds
+ * @param acceptLoss tokens from start-up errors about a missing disk, an older copy or older
+ *     metadata. Each overrides that one error, at the cost of the data that it names (RECOVERY.md)
  * @param kafka Kafka's own broker settings, such as {@code num.partitions}
  */
 @ConfigurationProperties("taffrail.broker")
@@ -41,4 +43,5 @@ public record BrokerProperties(
         @DefaultValue("127.0.0.1:9093") List<String> controllers,
         @DefaultValue("0") int loops,
         @DefaultValue("5000") long maintenanceMs,
+        @DefaultValue List<String> acceptLoss,
         @DefaultValue Map<String, String> kafka) {}

@@ -21,7 +21,10 @@ final class CatchUpState {
         int behind = 0;
         for (TopicImage topic : image.topics()) {
             for (PartitionImage partition : topic.partitions()) {
-                if (partition.hasReplica(brokerId) && !partition.isr().contains(brokerId)) {
+                // Without an ISR there is nothing to catch up with until an election.
+                if (partition.hasReplica(brokerId)
+                        && !partition.isr().isEmpty()
+                        && !partition.isr().contains(brokerId)) {
                     behind++;
                 }
             }

@@ -30,6 +30,7 @@ final class FollowerAppends {
     private final Clock clock;
     private final LogFlush flush;
     private final TopicTraffic traffic;
+    private final CommittedRecords committed;
 
     private long highWatermark;
     private @Nullable Waiting waiting;
@@ -37,13 +38,24 @@ final class FollowerAppends {
     // Written by the loop, read by any thread.
     private volatile @Nullable ReplicaLag lag;
 
+    /** Decides about a truncation below the high watermark. */
+    interface CommittedRecords {
+        boolean mayDrop(long fromOffset, long highWatermark) throws IOException;
+    }
+
     /** A caller that is told how far the log goes, once that much of it is on the disk. */
     private record Waiting(
             long endOffset,
             Function<ReplicaPosition, FollowResult> telling,
             CompletableFuture<FollowResult> done) {}
 
-    FollowerAppends(PartitionId id, Clock clock, LogFlush flush, TopicTraffic traffic) {
+    FollowerAppends(
+            PartitionId id,
+            Clock clock,
+            LogFlush flush,
+            TopicTraffic traffic,
+            CommittedRecords committed) {
+        this.committed = committed;
         this.id = id;
         this.clock = clock;
         this.flush = flush;
@@ -120,6 +132,8 @@ final class FollowerAppends {
                 case LeaderAnswer.Refused refused ->
                         tryLater(log, refused.reason().message(), done);
             }
+        } catch (LeaderLacksRecords e) {
+            tryLater(log, "the leader lacks committed records", done);
         } catch (IOException e) {
             LOG.error("{} cannot follow its leader", id, e);
             tryLater(log, String.valueOf(e.getMessage()), done);
@@ -175,6 +189,7 @@ final class FollowerAppends {
         long offset =
                 Divergence.truncationOffset(
                         leaders, new EpochEnd(own.epoch(), own.endOffset()), view.endOffset());
+        protectCommitted(view, offset);
         LOG.info(
                 "{} cuts its log from {} back to {}: its leader's epoch {} ends at {}",
                 id,
@@ -182,12 +197,12 @@ final class FollowerAppends {
                 offset,
                 leaders.epoch(),
                 leaders.endOffset());
-        warnIfLost(offset);
         log.truncateTo(offset, clock.nowMs());
         highWatermark = Math.min(highWatermark, log.view().endOffset());
     }
 
     private void startAgain(PartitionLog log, long offset) throws IOException {
+        protectCommitted(log.view(), offset);
         LOG.info(
                 "{} begins its log again at {}, where its leader's begins: it ended at {}",
                 id,
@@ -197,14 +212,14 @@ final class FollowerAppends {
         highWatermark = offset;
     }
 
-    private void warnIfLost(long offset) {
-        if (offset < highWatermark) {
-            LOG.warn(
-                    "{} drops records from {} to {} that were replicated: its leader was elected"
-                            + " although it lacked them (unclean.leader.election.enable)",
-                    id,
-                    offset,
-                    highWatermark);
+    private void protectCommitted(LogView view, long truncationOffset) throws IOException {
+        long from = Math.max(truncationOffset, view.logStartOffset());
+        if (from < highWatermark && !committed.mayDrop(from, highWatermark)) {
+            throw new LeaderLacksRecords();
         }
+    }
+
+    private static final class LeaderLacksRecords extends IOException {
+        private static final long serialVersionUID = 1L;
     }
 }

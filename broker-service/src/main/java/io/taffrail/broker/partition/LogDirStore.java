@@ -1,27 +1,35 @@
 package io.taffrail.broker.partition;
 
+import io.taffrail.broker.recovery.CheckedOpen;
+import io.taffrail.broker.recovery.Doubt;
+import io.taffrail.broker.recovery.DoubtLedger;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.PartitionName;
-import io.taffrail.broker.storage.directory.DiskObserver;
-import io.taffrail.broker.storage.directory.GroupCommit;
 import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.directory.LogDirs;
+import io.taffrail.broker.storage.directory.LogSyncs;
+import io.taffrail.broker.storage.directory.StrayLog;
 import io.taffrail.broker.storage.journal.JournalReplay;
 import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.validation.BatchValidator;
-import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.metadata.LogReport;
+import io.taffrail.kernel.metadata.LogReport.Condition;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,23 +42,24 @@ public final class LogDirStore implements LogStore {
     private static final long RETRY_DELETE_MS = 10;
 
     private final LogDirs dirs;
-    private final Map<Path, GroupCommit> commits = new HashMap<>();
+    private final DoubtLedger doubts;
+    private final DiskUsage usage;
+    private final Map<Path, LogSyncs> commits = new HashMap<>();
     private final Map<Loop, BatchValidator> validators = new ConcurrentHashMap<>();
     private final RecoverySummary recovered = new RecoverySummary();
-
-    /** A log that is not open does not change, so its files are measured once. */
-    private final Map<PartitionId, Long> closedSizes = new ConcurrentHashMap<>();
 
     /** Logs that are deleted when the sync has ended that holds their files. */
     private final Map<PartitionName, PartitionLog> leaving = new ConcurrentHashMap<>();
 
     /**
-     * @param observer told how long syncs take
+     * @param syncs makes the logs of a directory durable
      */
-    public LogDirStore(LogDirs dirs, Clock clock, DiskObserver observer) {
+    public LogDirStore(LogDirs dirs, DoubtLedger doubts, Function<LogDirectory, LogSyncs> syncs) {
         this.dirs = dirs;
+        this.doubts = doubts;
+        this.usage = new DiskUsage(dirs);
         for (LogDirectory directory : dirs.directories()) {
-            commits.put(directory.path(), new GroupCommit(directory, clock, observer));
+            commits.put(directory.path(), syncs.apply(directory));
             tell(directory);
         }
     }
@@ -71,14 +80,31 @@ public final class LogDirStore implements LogStore {
     @Override
     public PartitionLog open(PartitionId id, boolean isNewHere, LogConfig config, Loop loop)
             throws IOException {
-        var name = new PartitionName(id.topic(), id.partition());
+        if (doubt(id) != null) {
+            throw new LogInDoubtException(id);
+        }
+        LogDirectory holder = holderOf(id, isNewHere);
+        LogDirectory target = holder == null ? dirs.leastUsed() : holder;
+        if (target == null) {
+            throw new IOException("all log directories have failed: replace a disk and restart");
+        }
+        PartitionLog log = openChecked(target, id, config, loop);
+        if (doubt(id) != null) {
+            close(id);
+            throw new LogInDoubtException(id);
+        }
+        return log;
+    }
+
+    /** Null if the log is to be created. */
+    private @Nullable LogDirectory holderOf(PartitionId id, boolean isNewHere) throws IOException {
+        PartitionName name = id.name();
         if (leaving.containsKey(name)) {
             throw new LogLeavingException(id);
         }
         LogDirectory holder = dirs.holderOf(name);
         if (holder != null && !id.topicId().equals(holder.topicId(name))) {
-            // Left by a topic of the same name that was deleted while this broker was away.
-            holder.deleteLog(name);
+            holder.moves().setAside(name, "another topic has its name now");
             holder = null;
         }
         if (holder == null && !isNewHere && !dirs.unopened().isEmpty()) {
@@ -86,19 +112,71 @@ public final class LogDirStore implements LogStore {
                     "the log of %s may lie in %s, which could not be opened: repair the disk and restart the broker, or give the disk up by taking it out of the log directories"
                             .formatted(id, dirs.unopened().keySet()));
         }
-        LogDirectory target = holder == null ? dirs.leastUsed() : holder;
-        if (target == null) {
-            throw new IOException("all log directories have failed: replace a disk and restart");
-        }
-        BatchValidator validator = validators.computeIfAbsent(loop, l -> new BatchValidator());
-        PartitionLog log = target.openLog(name, id.topicId(), config, validator);
+        return holder;
+    }
+
+    private PartitionLog openChecked(
+            LogDirectory directory, PartitionId id, LogConfig config, Loop loop)
+            throws IOException {
+        BatchValidator validator = validators.computeIfAbsent(loop, _ -> new BatchValidator());
+        PartitionLog log =
+                CheckedOpen.open(directory, id.name(), id.topicId(), config, validator, doubts);
         recovered.add(log.recoveryReport());
         return log;
     }
 
     @Override
+    public LogReport inspect(PartitionId id, LogConfig config, Loop loop) throws IOException {
+        LogDirectory holder = holderOf(id, false);
+        LogView view = holder == null ? null : openChecked(holder, id, config, loop).view();
+        long committedEnd = holder == null ? 0 : holder.checkpointed(id.name()).committedEnd();
+        close(id);
+        Doubt doubt = Objects.requireNonNullElse(doubt(id), new Doubt(Condition.INTACT, 0));
+        committedEnd = Math.max(committedEnd, doubt.committedEnd());
+        return view == null
+                ? new LogReport(doubt.condition(), -1, 0, 0, committedEnd)
+                : new LogReport(
+                        doubt.condition(),
+                        view.leaderEpochs().latest(),
+                        view.logStartOffset(),
+                        view.endOffset(),
+                        committedEnd);
+    }
+
+    @Override
+    public boolean reportsReplicas() {
+        return doubts.isEnabled();
+    }
+
+    @Override
+    public boolean isMetadataVerified() {
+        return doubts.isMetadataVerified();
+    }
+
+    @Override
+    public @Nullable Doubt doubt(PartitionId id) {
+        return doubts.of(id.key());
+    }
+
+    @Override
+    public void raiseDoubt(PartitionId id) {
+        doubts.raise(id.key(), new Doubt(Condition.INCOMPLETE, 0));
+        close(id);
+    }
+
+    @Override
+    public void resolveDoubt(PartitionId id) {
+        doubts.resolve(id.key());
+    }
+
+    @Override
+    public void follow(MetadataImage image, Set<UUID> unsyncedTopics) {
+        doubts.follow(image, unsyncedTopics);
+    }
+
+    @Override
     public boolean hasTooMuch(PartitionId id, LogConfig config, long nowMs) throws IOException {
-        var name = new PartitionName(id.topic(), id.partition());
+        var name = id.name();
         LogDirectory holder = dirs.holderOf(name);
         return holder != null
                 && id.topicId().equals(holder.topicId(name))
@@ -106,34 +184,15 @@ public final class LogDirStore implements LogStore {
     }
 
     @Override
-    public long closedSizeBytes(PartitionId id) {
-        Long known = closedSizes.computeIfAbsent(id, this::measure);
-        return known == null ? 0 : known;
-    }
-
-    private @Nullable Long measure(PartitionId id) {
-        var name = new PartitionName(id.topic(), id.partition());
-        LogDirectory holder = dirs.holderOf(name);
-        try {
-            return holder != null && id.topicId().equals(holder.topicId(name))
-                    ? holder.closedSizeBytes(name)
-                    : null;
-        } catch (IOException e) {
-            LOG.debug("cannot read the size of {}", id, e);
-            return null;
-        }
-    }
-
-    @Override
     public long checkpointedHighWatermark(PartitionId id) {
-        var name = new PartitionName(id.topic(), id.partition());
+        var name = id.name();
         LogDirectory holder = dirs.holderOf(name);
         return holder == null ? 0 : holder.checkpointedHighWatermark(name);
     }
 
     @Override
     public void sync(PartitionLog log, Loop loop, Runnable onSynced) {
-        GroupCommit commit = commits.get(log.directory().getParent());
+        LogSyncs commit = commits.get(log.directory().getParent());
         if (commit == null) {
             throw new IllegalStateException(log.directory() + " is in none of the directories");
         }
@@ -142,8 +201,8 @@ public final class LogDirStore implements LogStore {
 
     @Override
     public void close(PartitionId id) {
-        closedSizes.remove(id);
-        var name = new PartitionName(id.topic(), id.partition());
+        usage.forget(id);
+        var name = id.name();
         LogDirectory holder = dirs.holderOf(name);
         if (holder == null) {
             return;
@@ -157,35 +216,93 @@ public final class LogDirStore implements LogStore {
 
     @Override
     public void delete(PartitionId id, @Nullable PartitionLog open, Loop loop) {
-        closedSizes.remove(id);
-        var name = new PartitionName(id.topic(), id.partition());
+        resolveDoubt(id);
+        remove(id, open, loop, holder -> holder.deleteLog(id.name()));
+    }
+
+    @Override
+    public void setAside(PartitionId id, @Nullable PartitionLog open, Loop loop, String why) {
+        resolveDoubt(id);
+        remove(id, open, loop, holder -> holder.moves().setAside(id.name(), why));
+    }
+
+    private interface Removal {
+        void from(LogDirectory holder) throws IOException;
+    }
+
+    private void remove(PartitionId id, @Nullable PartitionLog open, Loop loop, Removal removal) {
+        PartitionName name = id.name();
         PartitionLog inUse = open == null ? leaving.get(name) : open;
         if (inUse != null && inUse.isSyncing()) {
             leaving.put(name, inUse);
-            loop.schedule(RETRY_DELETE_MS, () -> delete(id, open, loop));
+            loop.schedule(RETRY_DELETE_MS, () -> remove(id, open, loop, removal));
             return;
         }
         leaving.remove(name);
+        usage.forget(id);
         LogDirectory holder = dirs.holderOf(name);
         if (holder == null || !id.topicId().equals(holder.topicId(name))) {
             return;
         }
         try {
-            holder.deleteLog(name);
+            removal.from(holder);
         } catch (IOException e) {
-            LOG.error("cannot delete the log of {} in {}", id, holder.path(), e);
+            LOG.error("cannot remove the log of {} in {}", id, holder.path(), e);
         }
+    }
+
+    @Override
+    public void preserve(PartitionId id, long fromOffset, String why) throws IOException {
+        Objects.requireNonNull(dirs.holderOf(id.name()))
+                .moves()
+                .preserve(id.name(), fromOffset, why);
+    }
+
+    @Override
+    public void adopt(PartitionId id, StrayLog stray) throws IOException {
+        LogDirectory holder = holderOf(id, false);
+        if (holder != null) {
+            holder.deleteLog(id.name());
+        }
+        // Its leader epochs are those of another topic, and may be ahead of this one's.
+        doubts.raise(id.key(), new Doubt(Condition.INCOMPLETE, 0));
+        directoryOf(stray).moves().adopt(stray, id.name(), id.topicId());
+    }
+
+    /** What the directories hold besides the logs of replicas. Reads the disks; any thread. */
+    public List<StrayLog> strays() {
+        return dirs.directories().stream().flatMap(each -> each.strays().list().stream()).toList();
+    }
+
+    /** Deletes one of {@link #strays}. Any thread. */
+    public void removeStray(StrayLog stray) throws IOException {
+        directoryOf(stray).strays().remove(stray);
+    }
+
+    private LogDirectory directoryOf(StrayLog stray) {
+        return dirs.directories().stream()
+                .filter(each -> each.path().equals(stray.path().getParent()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Override
+    public List<PartitionId> held() {
+        return dirs.directories().stream()
+                .flatMap(each -> partitionsOf(each).stream())
+                .sorted(Comparator.comparing(PartitionId::toString))
+                .toList();
     }
 
     /** Whether the files of that partition are to be checked, because no clean stop closed them. */
     public boolean needsRecovery(PartitionId id) {
-        LogDirectory holder = dirs.holderOf(new PartitionName(id.topic(), id.partition()));
+        LogDirectory holder = dirs.holderOf(id.name());
         return holder != null && !holder.wasClean();
     }
 
     /** The ids by which the controller knows the directories that serve. */
     public List<UUID> directoryIds() {
-        return dirs.directories().stream().map(LogDirectory::directoryId).toList();
+        return doubts.directoryIds();
     }
 
     /** What opening logs has found so far. */
@@ -203,39 +320,12 @@ public final class LogDirStore implements LogStore {
         return ids;
     }
 
-    /**
-     * Removes what is left of topics that no longer exist. To be called when the node has caught up
-     * with the cluster: an older image does not know the newest topics, nor which were deleted.
-     *
-     * @param loopOf the loop of the partitions of that name
-     */
-    public void deleteStrays(Predicate<UUID> topicExists, Function<PartitionName, Loop> loopOf) {
-        for (LogDirectory directory : dirs.directories()) {
-            directory
-                    .partitions()
-                    .forEach((name, topicId) -> {
-                        if (!topicExists.test(topicId)) {
-                            loopOf.apply(name).execute(() -> deleteStray(directory, name, topicId));
-                        }
-                    });
-        }
-    }
-
-    private static void deleteStray(LogDirectory directory, PartitionName name, UUID topicId) {
-        if (!topicId.equals(directory.topicId(name))) {
-            // A new topic of this name has been opened since, and cleared the place for itself.
-            return;
-        }
-        LOG.info("deleting {} in {}: its topic {} is gone", name, directory.path(), topicId);
-        try {
-            directory.deleteLog(name);
-        } catch (IOException e) {
-            LOG.error("cannot delete {} in {}", name, directory.path(), e);
-        }
-    }
-
     /** Writes how far logs are durable, so that a start after a crash has less to read. */
     public void checkpoint(ToLongFunction<PartitionName> highWatermarkOf) {
+        doubts.checkpoint(() -> checkpointOffsets(highWatermarkOf));
+    }
+
+    private void checkpointOffsets(ToLongFunction<PartitionName> highWatermarkOf) {
         for (LogDirectory directory : dirs.directories()) {
             try {
                 directory.checkpoint(highWatermarkOf);
@@ -247,55 +337,27 @@ public final class LogDirStore implements LogStore {
 
     /** The directories' disks, without a look at any log; for metrics. */
     public List<DirectoryUse> disks() {
-        var disks = new ArrayList<DirectoryUse>();
-        for (LogDirectory directory : dirs.directories()) {
-            var path = directory.path().toFile();
-            disks.add(
-                    new DirectoryUse(
-                            path.getPath(),
-                            directory.isOffline(),
-                            path.getTotalSpace(),
-                            path.getUsableSpace(),
-                            List.of()));
-        }
-        dirs.unopened()
-                .forEach((path, why) ->
-                        disks.add(new DirectoryUse(path.toString(), true, -1, -1, List.of())));
-        return disks;
+        return usage.disks();
     }
 
     @Override
     public CompletableFuture<List<DirectoryUse>> directories() {
-        var uses = new ArrayList<DirectoryUse>();
-        for (LogDirectory directory : dirs.directories()) {
-            var logs = new ArrayList<LogSize>();
-            Map<PartitionName, PartitionLog> open = directory.openLogs();
-            for (PartitionId id : partitionsOf(directory)) {
-                PartitionLog log = open.get(new PartitionName(id.topic(), id.partition()));
-                long sizeBytes = log == null ? closedSizeBytes(id) : log.view().sizeInBytes();
-                logs.add(new LogSize(id, sizeBytes));
-            }
-            uses.add(
-                    new DirectoryUse(
-                            directory.path().toString(),
-                            directory.isOffline(),
-                            directory.path().toFile().getTotalSpace(),
-                            directory.path().toFile().getUsableSpace(),
-                            logs));
-        }
-        dirs.unopened()
-                .forEach((path, why) ->
-                        uses.add(new DirectoryUse(path.toString(), true, -1, -1, List.of())));
-        return CompletableFuture.completedFuture(uses);
+        return usage.directories();
+    }
+
+    @Override
+    public long closedSizeBytes(PartitionId id) {
+        return usage.closedSizeBytes(id);
     }
 
     /** Ends the syncs, so that logs can be closed. Their loops must still run. */
     public void stopSyncing() {
-        commits.values().forEach(GroupCommit::close);
+        commits.values().forEach(LogSyncs::close);
     }
 
     /** Ends the use of the directories, after their logs have been closed. */
     public void close(ToLongFunction<PartitionName> highWatermarkOf) throws IOException {
+        checkpoint(highWatermarkOf);
         dirs.close(highWatermarkOf);
     }
 }

@@ -2,12 +2,14 @@ package io.taffrail.broker.partition;
 
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,11 +42,32 @@ final class LogOpening {
         this.isNewHere = isNewHere;
     }
 
-    PartitionLog open(LogConfig config) throws IOException {
+    /**
+     * @param leaderEpoch the epoch in which this broker leads, or -1
+     */
+    PartitionLog open(LogConfig config, int leaderEpoch, Consumer<IOException> onFailure)
+            throws IOException {
+        try {
+            return open(config, leaderEpoch);
+        } catch (IOException e) {
+            onFailure.accept(e);
+            throw e;
+        }
+    }
+
+    private PartitionLog open(LogConfig config, int leaderEpoch) throws IOException {
         if (isOver) {
             throw new IOException(id + " is closed");
         }
-        return store.open(id, isNewHere, config, loop);
+        PartitionLog log = store.open(id, isNewHere, config, loop);
+        // Only restored metadata is behind a log. Its epochs must not be used a second time.
+        if (leaderEpoch >= 0
+                && log.view().leaderEpochs().latest() > leaderEpoch
+                && store.reportsReplicas()) {
+            store.raiseDoubt(id);
+            throw new LogInDoubtException(id);
+        }
+        return log;
     }
 
     /**
@@ -58,6 +81,9 @@ final class LogOpening {
             work.run();
         } catch (LogLeavingException e) {
             loop.schedule(RETRY_LEAVING_MS, () -> attempt(work, onBroken));
+        } catch (LogInDoubtException e) {
+            // It follows again when the doubt is resolved.
+            onBroken.accept(new FollowResult.NotFollowing());
         } catch (DiskFullException e) {
             refusal(e);
             loop.schedule(RETRY_FULL_DISK_MS, () -> attempt(work, onBroken));
@@ -66,14 +92,17 @@ final class LogOpening {
         }
     }
 
-    /** What was known to be replicated when the broker stopped. */
-    long checkpointedHighWatermark() {
-        return store.checkpointedHighWatermark(id);
+    /** What is known to be replicated: by the last view, or else by the last checkpoint. */
+    long knownHighWatermark(@Nullable PartitionView before, LogView log) {
+        long known = before == null ? store.checkpointedHighWatermark(id) : before.highWatermark();
+        return Math.clamp(known, log.logStartOffset(), log.endOffset());
     }
 
     Rejected refusal(IOException e) {
         String why = String.valueOf(e.getMessage());
-        boolean isWorthTelling = !(e instanceof LogLeavingException) && !why.equals(toldWhy);
+        boolean isWorthTelling =
+                !(e instanceof LogLeavingException || e instanceof LogInDoubtException)
+                        && !why.equals(toldWhy);
         if (isWorthTelling) {
             // Once for each reason: producers try again many times in a second.
             toldWhy = why;

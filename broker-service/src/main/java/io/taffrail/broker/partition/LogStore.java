@@ -1,10 +1,16 @@
 package io.taffrail.broker.partition;
 
+import io.taffrail.broker.recovery.Doubt;
 import io.taffrail.broker.storage.LogConfig;
+import io.taffrail.broker.storage.directory.StrayLog;
 import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.kernel.metadata.LogReport;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +60,42 @@ public interface LogStore {
      * @param open the log when it is open
      */
     void delete(PartitionId id, @Nullable PartitionLog open, Loop loop);
+
+    /** As {@link #delete}, but the files stay as a stray log. */
+    void setAside(PartitionId id, @Nullable PartitionLog open, Loop loop, String why);
+
+    /** Keeps a copy of an open log's records from the offset on, as a stray log. On its loop. */
+    void preserve(PartitionId id, long fromOffset, String why) throws IOException;
+
+    /** Replaces a log without records by a stray log, and puts it in doubt. On its loop. */
+    void adopt(PartitionId id, StrayLog stray) throws IOException;
+
+    /** Every log that is on a disk, open or not. */
+    List<PartitionId> held();
+
+    /**
+     * To be called before partitions act on an image.
+     *
+     * @param unsyncedTopics topics that acknowledge without a sync from now on
+     */
+    void follow(MetadataImage image, Set<UUID> unsyncedTopics);
+
+    /** Whether the metadata is known to include everything that this broker saw in its last run. */
+    boolean isMetadataVerified();
+
+    /** Whether the cluster's level allows reports of replicas; without them there are no doubts. */
+    boolean reportsReplicas();
+
+    /** Why the replica may lack records, or null. A log in doubt is not opened. */
+    @Nullable Doubt doubt(PartitionId id);
+
+    /** Puts an open log in doubt, and closes it. On its loop. */
+    void raiseDoubt(PartitionId id);
+
+    void resolveDoubt(PartitionId id);
+
+    /** Reads where a closed log ends, without creating it or leaving it open. On its loop. */
+    LogReport inspect(PartitionId id, LogConfig config, Loop loop) throws IOException;
 
     /** How the directories are used; completes on any thread. */
     CompletableFuture<List<DirectoryUse>> directories();

@@ -1,8 +1,5 @@
 package io.taffrail.broker.partition;
 
-import io.taffrail.broker.partition.LeaderAccess.Granted;
-import io.taffrail.broker.partition.LeaderAccess.Impaired;
-import io.taffrail.broker.partition.LeaderAccess.NotLeading;
 import io.taffrail.broker.partition.Role.Follower;
 import io.taffrail.broker.partition.Role.Leader;
 import io.taffrail.broker.partition.Role.Offline;
@@ -44,6 +41,7 @@ public final class Partition {
     private final LogUpkeep upkeep;
     private final PartitionCompaction compacting;
     private final LogUse use;
+    private final ReplicaCheck check;
 
     // Owned by the loop.
     private PartitionImage assigned;
@@ -70,7 +68,14 @@ public final class Partition {
         this.traffic = ports.traffic().of(id.topic());
         this.use = new LogUse(loop, this::openLog, this::publish);
         this.flush = new LogFlush(ports.store(), loop, this::onSynced);
-        this.following = new FollowerAppends(id, ports.clock(), flush, traffic);
+        this.upkeep =
+                new LogUpkeep(id, ports, opening, () -> log, this::openLog, flush, this::publish);
+        var parts =
+                new PartitionParts(
+                        id, ports, loop, published, () -> log, () -> assigned, upkeep::afterChange);
+        this.check = new ReplicaCheck(parts, () -> this.config, this::onDoubtResolved);
+        this.following =
+                new FollowerAppends(id, ports.clock(), flush, traffic, check::mayDropCommitted);
         this.replicating =
                 new Following(
                         loop,
@@ -80,12 +85,14 @@ public final class Partition {
                         this::follows,
                         following,
                         this::publish);
-        this.leading = new Leadership(id, ports, loop, traffic, flush, new LeadingHere());
-        this.upkeep =
-                new LogUpkeep(id, ports, opening, () -> log, this::openLog, flush, this::publish);
-        var parts =
-                new PartitionParts(
-                        id, ports, loop, published, () -> log, () -> assigned, upkeep::afterChange);
+        this.leading =
+                new Leadership(
+                        id,
+                        ports,
+                        loop,
+                        traffic,
+                        flush,
+                        new LeaderOwner(parts, () -> role, opening, this::openLog, this::publish));
         this.repair = new ReplicaRepair(parts);
         this.compacting = new PartitionCompaction(parts, repair::onUnreadable);
         compacting.configure(config);
@@ -164,10 +171,17 @@ public final class Partition {
             takeRole();
             announce();
         }
+        check.review();
     }
 
-    /** Says whom the partition follows now; to be called once when it is new. On the loop. */
-    void announce() {
+    /** To be called once, when the partition is new. On the loop. */
+    void begin() {
+        announce();
+        check.review();
+    }
+
+    /** Says whom the partition follows now. */
+    private void announce() {
         if (assigned.hasLeader() && isFollower()) {
             ports.followings().follow(this, assigned.leader(), assigned.leaderEpoch());
         } else {
@@ -181,10 +195,7 @@ public final class Partition {
         if (opened == null) {
             return;
         }
-        PartitionView before = published.view();
-        long known = before == null ? opening.checkpointedHighWatermark() : before.highWatermark();
-        long highWatermark =
-                Math.clamp(known, opened.view().logStartOffset(), opened.view().endOffset());
+        long highWatermark = opening.knownHighWatermark(published.view(), opened.view());
         role = Role.of(ports, assigned, opened, highWatermark, minInSyncReplicas);
         leading.onRole();
         switch (role) {
@@ -202,46 +213,17 @@ public final class Partition {
         if (role instanceof Offline offline) {
             throw new IOException(offline.reason().message());
         }
-        opened = opening.open(config);
+        opened =
+                opening.open(config, isFollower() ? -1 : assigned.leaderEpoch(), check::onUnusable);
         log = opened;
         takeRole();
         return opened;
     }
 
-    /** What appends and deletions of records need from the partition. */
-    private final class LeadingHere implements Leadership.Owner {
-
-        @Override
-        public Role role() {
-            return role;
-        }
-
-        @Override
-        public @Nullable PartitionLog log() {
-            return log;
-        }
-
-        @Override
-        public LeaderAccess access() {
-            if (role instanceof Offline offline) {
-                return new Impaired(offline.reason());
-            }
-            try {
-                if (assigned.leader() == ports.localId()) {
-                    openLog();
-                }
-            } catch (IOException e) {
-                return new Impaired(opening.refusal(e));
-            }
-            return log != null && role instanceof Leader leader
-                    ? new Granted(leader.state(), log)
-                    : new NotLeading(role.notLeading(id, assigned));
-        }
-
-        @Override
-        public void publish() {
-            Partition.this.publish();
-        }
+    private void onDoubtResolved() {
+        announce();
+        // Fetches wait for the log to open.
+        var unused = use.view();
     }
 
     private void onSynced() {
@@ -323,6 +305,7 @@ public final class Partition {
 
     /** Its disk has failed: everything is refused from now on. On the loop. */
     void goOffline(Rejected reason) {
+        check.onDiskFailed();
         role = new Offline(reason);
         leading.onRole();
         leading.end(reason);
@@ -386,12 +369,27 @@ public final class Partition {
     }
 
     /** Ends the partition here, for its topic is gone or its replica has moved. On the loop. */
-    void delete() {
-        ports.store().delete(id, end(id + " is no longer on this broker"), loop);
+    void remove(LogFate fate) {
+        fate.apply(ports.store(), id, end(id + " is no longer on this broker"), loop);
+    }
+
+    ReplicaCheck check() {
+        return check;
+    }
+
+    /** Lets go of the log, which is about to be replaced. On the loop. */
+    void forgetLog() {
+        leading.end(new Rejected(Rejection.NOT_LEADER_OR_FOLLOWER, id + " gets another log"));
+        flush.cancel();
+        role = new Unopened();
+        log = null;
+        published.clear();
+        leading.onRole();
     }
 
     private @Nullable PartitionLog end(String why) {
         opening.end();
+        check.end();
         goOffline(new Rejected(Rejection.NOT_LEADER_OR_FOLLOWER, why));
         flush.cancel();
         PartitionLog opened = log;

@@ -26,6 +26,7 @@ public record PartitionPorts(
         Clock clock,
         LogStore store,
         IsrProposals proposals,
+        ReplicaReports reports,
         FollowedPartitions followings,
         PeerRecords peers,
         PauseDetector pauseDetector,

@@ -4,6 +4,7 @@ import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.PartitionName;
 import io.taffrail.broker.storage.RecordCheck;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
@@ -12,26 +13,27 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Loop;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The partitions that this broker has replicas of. One thread makes them follow the metadata image;
  * any thread finds them.
  */
 public final class Partitions {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Partitions.class);
 
     private final PartitionPorts ports;
     private final int localId;
@@ -149,24 +151,34 @@ public final class Partitions {
                                 .equals(before.configs(ConfigResource.ALL_BROKERS))
                         || !next.configs(ConfigResource.CONTROLLERS)
                                 .equals(before.configs(ConfigResource.CONTROLLERS));
+        // Images share what did not change, so that most topics cost one comparison.
+        List<TopicImage> changed =
+                next.topics().stream()
+                        .filter(topic ->
+                                isAllNew
+                                        || before.topic(topic.id()) != topic
+                                        || before.configs(ConfigResource.topic(topic.name()))
+                                                != next.configs(ConfigResource.topic(topic.name())))
+                        .toList();
+        ports.store()
+                .follow(
+                        next,
+                        changed.stream()
+                                .filter(topic -> isUnsyncedHere(topic, effective))
+                                .map(TopicImage::id)
+                                .collect(Collectors.toSet()));
         // First, so that one of the same name finds its place free.
+        if (before == MetadataImage.EMPTY) {
+            ports.store().held().forEach(id -> sweep(next, id, effective));
+        }
         for (TopicImage topic : before.topics()) {
             if (next.topic(topic.id()) == null) {
-                topic.partitions().forEach(partition -> remove(topic, partition));
+                topic.partitions()
+                        .forEach(partition -> removeIfGone(next, topic, partition, false));
                 ports.schemas().forget(topic.name());
             }
         }
-        for (TopicImage topic : next.topics()) {
-            // Images share what did not change, so that most topics cost one comparison.
-            var resource = ConfigResource.topic(topic.name());
-            boolean isNew =
-                    isAllNew
-                            || before.topic(topic.id()) != topic
-                            || before.configs(resource) != next.configs(resource);
-            if (isNew) {
-                follow(topic, effective, cluster);
-            }
-        }
+        changed.forEach(topic -> follow(next, topic, effective, cluster));
         image = next;
         if (hasNodeThatServesAnew(before, next)) {
             // What it has fetched may have been all that it lacked to be in sync again.
@@ -174,6 +186,27 @@ public final class Partitions {
         }
         if (!before.hasSameTopics(next)) {
             ports.traffic().keepOnly(topic -> next.topic(topic) != null);
+        }
+    }
+
+    private boolean isUnsyncedHere(TopicImage topic, EffectiveConfigs effective) {
+        return effective.topicLong(topic.name(), TopicConfigs.FLUSH_MESSAGES) > 1
+                && topic.partitions().stream().anyMatch(each -> each.hasReplica(localId));
+    }
+
+    /** A log that an earlier run has left. */
+    private void sweep(MetadataImage next, PartitionId id, EffectiveConfigs effective) {
+        LogStore store = ports.store();
+        Loop loop = loopOf(id.topic(), id.partition());
+        boolean isCompacted =
+                next.topic(id.topic()) != null
+                        && LogConfigs.of(effective, id.topic()).isCompacted();
+        LogFate fate = LogFate.of(next, id, localId, store.isMetadataVerified(), isCompacted);
+        if (fate instanceof LogFate.Delete(String why)) {
+            LOG.info("deleting the log of {}: {}", id, why);
+        }
+        if (!(fate instanceof LogFate.Keep)) {
+            loop.execute(() -> fate.apply(store, id, null, loop));
         }
     }
 
@@ -196,12 +229,24 @@ public final class Partitions {
     /**
      * @param cluster the settings without this node's own, which the controllers elect by
      */
-    private void follow(TopicImage topic, EffectiveConfigs effective, EffectiveConfigs cluster) {
+    private void follow(
+            MetadataImage next,
+            TopicImage topic,
+            EffectiveConfigs effective,
+            EffectiveConfigs cluster) {
         LogConfig config = configOf(topic, effective);
         int minInSync = LogConfigs.minInSync(effective, cluster, topic.name());
         for (PartitionImage partition : topic.partitions()) {
+            PartitionImage before = image.partition(topic.id(), partition.partition());
+            // One image can hold both the removal of a replica, which raises the epoch, and its
+            // return.
+            boolean mayBeOutdated =
+                    before != null
+                            && before.leaderEpoch() != partition.leaderEpoch()
+                            && partition.partitionEpoch() > before.partitionEpoch() + 1
+                            && (config.isCompacted() || !before.addingReplicas().contains(localId));
+            removeIfGone(next, topic, partition, mayBeOutdated);
             if (!partition.hasReplica(localId)) {
-                remove(topic, partition);
                 continue;
             }
             Partition known = find(topic.id(), partition.partition());
@@ -231,7 +276,7 @@ public final class Partitions {
         var created = new Partition(id, ports, loop, image, hasCaughtUp, config, minInSyncReplicas);
         byId.put(new ById(topic.id(), image.partition()), created);
         byName.put(new ByName(topic.name(), image.partition()), created);
-        loop.execute(created::announce);
+        loop.execute(created::begin);
     }
 
     /** The loop of all partitions that have ever this name. */
@@ -240,13 +285,20 @@ public final class Partitions {
         return loops.get(Math.floorMod(spread, loops.size()));
     }
 
-    private void remove(TopicImage topic, PartitionImage image) {
-        Partition gone = byId.remove(new ById(topic.id(), image.partition()));
-        if (gone != null) {
-            // A topic of the same name may have come already: only this very partition goes.
-            byName.remove(new ByName(topic.name(), image.partition()), gone);
-            gone.loop().execute(gone::delete);
+    private void removeIfGone(
+            MetadataImage next, TopicImage topic, PartitionImage partition, boolean mayBeOutdated) {
+        Partition gone = find(topic.id(), partition.partition());
+        if (gone == null) {
+            return;
         }
+        LogFate fate = LogFate.of(next, gone.id(), localId, true, mayBeOutdated);
+        if (fate instanceof LogFate.Keep) {
+            return;
+        }
+        byId.remove(new ById(topic.id(), partition.partition()));
+        // A topic of the same name may have come already: only this very partition goes.
+        byName.remove(new ByName(topic.name(), partition.partition()), gone);
+        gone.loop().execute(() -> gone.remove(fate));
     }
 
     /** Completes when the partitions have done what they were told until now. Any thread. */
@@ -274,6 +326,10 @@ public final class Partitions {
      * broker in this state is to be fenced, so that the other leads; any thread.
      */
     public boolean leadsInVain() {
+        if (ports.store().reportsReplicas()) {
+            // Each of these partitions reports itself, and the other disks serve on.
+            return false;
+        }
         for (PartitionId id : failed) {
             PartitionImage now = imageOf(id);
             if (now != null && now.leader() == localId && now.isr().size() > 1) {
@@ -288,19 +344,7 @@ public final class Partitions {
      * to between two of them, since the first time opens logs. Any thread.
      */
     public void maintain(long producerExpirationMs) {
-        Map<Loop, Queue<Partition>> byLoop = new LinkedHashMap<>();
-        all().forEach(each ->
-                byLoop.computeIfAbsent(each.loop(), l -> new ArrayDeque<>()).add(each));
-        byLoop.forEach(
-                (loop, left) -> loop.execute(() -> maintain(loop, left, producerExpirationMs)));
-    }
-
-    private static void maintain(Loop loop, Queue<Partition> left, long producerExpirationMs) {
-        Partition next = left.poll();
-        if (next != null) {
-            next.maintain(producerExpirationMs);
-            loop.execute(() -> maintain(loop, left, producerExpirationMs));
-        }
+        PartitionRounds.oneAtATime(all(), partition -> partition.maintain(producerExpirationMs));
     }
 
     /** Lets every open partition do what cannot wait for {@link #maintain}. Any thread. */
@@ -336,18 +380,6 @@ public final class Partitions {
 
     /** Closes every log as a clean stop leaves it. Completes when all are closed. */
     public CompletableFuture<Void> close() {
-        List<CompletableFuture<?>> closing = new ArrayList<>();
-        Map<Loop, List<Partition>> byLoop = new LinkedHashMap<>();
-        all().forEach(each ->
-                byLoop.computeIfAbsent(each.loop(), l -> new ArrayList<>()).add(each));
-        byLoop.forEach((loop, partitions) -> {
-            var done = new CompletableFuture<Void>();
-            closing.add(done);
-            loop.execute(() -> {
-                partitions.forEach(Partition::close);
-                done.complete(null);
-            });
-        });
-        return CompletableFuture.allOf(closing.toArray(CompletableFuture<?>[]::new));
+        return PartitionRounds.atOnce(all(), Partition::close);
     }
 }

@@ -18,6 +18,11 @@ final class PublishedView {
         return view;
     }
 
+    /** The log is closed, to be opened again. */
+    void clear() {
+        view = null;
+    }
+
     /** Wait for records to be replicated. */
     PendingFetches consumers() {
         return consumers;

@@ -17,7 +17,9 @@ public record PartitionName(String topic, int partition) {
         }
         try {
             int partition = Integer.parseInt(name, dash + 1, name.length(), 10);
-            return partition < 0 ? null : new PartitionName(name.substring(0, dash), partition);
+            var parsed = new PartitionName(name.substring(0, dash), partition);
+            // Not "orders-01", which would pass for "orders-1".
+            return parsed.directoryName().equals(name) ? parsed : null;
         } catch (NumberFormatException e) {
             return null;
         }

@@ -29,7 +29,8 @@ class FollowerAppendsTest {
                     new PartitionId("orders", new UUID(0, 1), 0),
                     Clock.system(),
                     flush,
-                    new TopicTraffic(null));
+                    new TopicTraffic(null),
+                    (from, to) -> true);
     private PartitionLog log;
 
     @BeforeEach

@@ -47,8 +47,8 @@ class FollowingAnewTest {
         var store = new SyncedAtOnce(root, 2);
         Partition other = partition(store, "other", image);
         Partition shard = partition(store, "shard", image);
-        other.announce();
-        shard.announce();
+        other.begin();
+        shard.begin();
         answers.getLast().complete(Map.of());
         int before = rounds.size();
 

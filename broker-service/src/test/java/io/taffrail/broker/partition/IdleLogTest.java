@@ -3,14 +3,12 @@ package io.taffrail.broker.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.broker.storage.LogConfig;
-import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.storage.directory.LogDirs;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -103,7 +101,7 @@ class IdleLogTest {
 
     private LogDirStore store() throws IOException {
         var dirs = LogDirs.open(Disk.real(), List.of(root), 1, "c", UUID::randomUUID, _ -> {});
-        var store = new LogDirStore(dirs, Clock.system(), DiskObserver.NONE);
+        var store = TestStores.of(dirs);
         // The test's thread is the only loop; closing a log makes it durable.
         store.stopSyncing();
         return store;

@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.broker.storage.LogConfig;
-import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.storage.directory.LogDirs;
 import io.taffrail.broker.storage.journal.SyncTask;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.kernel.disk.Disk;
-import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +41,7 @@ class LeavingLogTest {
                         "c",
                         UUID::randomUUID,
                         at -> {});
-        store = new LogDirStore(dirs, Clock.system(), DiskObserver.NONE);
+        store = TestStores.of(dirs);
         log = open(ID);
         log.appendAll(
                 List.of(new AppendRequest(TestLog.batch(3), AppendOrigin.CLIENT)),

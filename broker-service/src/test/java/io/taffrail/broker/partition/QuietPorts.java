@@ -89,6 +89,7 @@ final class QuietPorts {
                 clock,
                 store,
                 (id, proposal, isWanted, onOutcome) -> {},
+                (report, onOutcome) -> {},
                 followings,
                 peers,
                 new PauseDetector(clock, 60_000),

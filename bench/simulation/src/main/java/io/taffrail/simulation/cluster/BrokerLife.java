@@ -13,11 +13,14 @@ import io.taffrail.broker.partition.PauseDetector;
 import io.taffrail.broker.partition.PendingAppend;
 import io.taffrail.broker.partition.TopicSchemas;
 import io.taffrail.broker.partition.Traffic;
+import io.taffrail.broker.recovery.DoubtLedger;
+import io.taffrail.broker.recovery.StartCheck;
 import io.taffrail.broker.replication.DeposedLeaderRule;
 import io.taffrail.broker.replication.ReplicationThrottle;
 import io.taffrail.broker.storage.PartitionName;
 import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.storage.directory.LogDirectory;
+import io.taffrail.broker.storage.directory.LogDirs;
 import io.taffrail.broker.storage.journal.Journal;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
@@ -31,9 +34,11 @@ import io.taffrail.simulation.disk.SimDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +71,7 @@ public final class BrokerLife {
     private final SimProcess process;
     private final SimClock clock;
     private final SimLink link;
+    private final UUID incarnationId;
     private final SimLoop linkLoop;
     private final CoalescedWork<Boolean> news = new CoalescedWork<>();
     private final List<SimLoop> partitionLoops;
@@ -73,8 +79,8 @@ public final class BrokerLife {
     private final LastContacts contacts =
             new LastContacts(new DeposedLeaderRule(SESSION_MS, SILENCE_MAX_MS), BEAT_MS);
     private final long syncNsMax;
-    private @Nullable LogDirectory directory;
-    private @Nullable SimLogStore store;
+
+    private @Nullable LogDirStore store;
     private @Nullable Partitions partitions;
     private @Nullable FetchersByLoop fetchers;
     private boolean hasCaughtUp;
@@ -92,7 +98,8 @@ public final class BrokerLife {
         this.linkLoop = loop();
         this.partitionLoops = List.of(loop(), loop());
         this.pauseDetector = new PauseDetector(clock, SILENCE_MAX_MS);
-        this.link = new SimLink(world, id, process, newId());
+        this.incarnationId = newId();
+        this.link = new SimLink(world, id, process, incarnationId);
     }
 
     private SimLoop loop() {
@@ -125,23 +132,30 @@ public final class BrokerLife {
     }
 
     private void open() {
-        LogDirectory opened;
+        LogDirStore logs;
         try {
-            opened =
-                    LogDirectory.open(
+            List<Path> paths = List.of(DIRECTORY);
+            var check = StartCheck.run(disk, paths, id, link.image(), Set.of());
+            var dirs =
+                    LogDirs.open(
                             disk,
-                            DIRECTORY,
+                            paths,
                             id,
-                            "sim",
+                            link.image().clusterId(),
                             this::newId,
                             this::onDirectoryOffline,
                             JOURNAL);
+            logs =
+                    new LogDirStore(
+                            dirs,
+                            DoubtLedger.begin(disk, dirs, check, incarnationId),
+                            directory ->
+                                    new SimSyncs(directory, process, world.random(), syncNsMax));
         } catch (IOException e) {
-            // A broker without a disk does not start.
+            LOG.info("broker {} cannot start: {}", id, e.getMessage());
             process.kill();
             return;
         }
-        var logs = new SimLogStore(opened, process, world.random(), syncNsMax);
         var replicas =
                 new FetchersByLoop(
                         List.copyOf(partitionLoops),
@@ -149,7 +163,7 @@ public final class BrokerLife {
                         new ReplicationThrottle(id, clock));
         var following =
                 new Partitions(ports(logs, replicas), List.copyOf(partitionLoops), this::configs);
-        directory = opened;
+
         store = logs;
         fetchers = replicas;
         partitions = following;
@@ -168,7 +182,7 @@ public final class BrokerLife {
         if (world.isCompacted()) {
             new SimCompactor(following, process, world.checker(), new Random(id)).begin();
         }
-        link.register(List.of(opened.directoryId()));
+        link.register(logs.directoryIds());
     }
 
     private void onDirectoryOffline(LogDirectory failed) {
@@ -186,12 +200,13 @@ public final class BrokerLife {
         }
     }
 
-    private PartitionPorts ports(SimLogStore logs, FetchersByLoop replicas) {
+    private PartitionPorts ports(LogDirStore logs, FetchersByLoop replicas) {
         return new PartitionPorts(
                 id,
                 clock,
                 logs,
                 new SimIsrProposals(link, id, process),
+                link::report,
                 replicas,
                 new SimPeerRecords(world, id, process),
                 pauseDetector,
@@ -257,21 +272,14 @@ public final class BrokerLife {
                 });
     }
 
-    private void maintainLater(Partitions following, SimLogStore logs) {
+    private void maintainLater(Partitions following, LogDirStore logs) {
         linkLoop.schedule(
                 MAINTENANCE_MS,
                 () -> {
                     following.maintain(PRODUCER_EXPIRATION_MS);
-                    logs.checkpoint(this::highWatermark);
+                    logs.checkpoint(following::highWatermark);
                     maintainLater(following, logs);
                 });
-    }
-
-    private long highWatermark(PartitionName name) {
-        Partitions here = partitions;
-        Partition partition = here == null ? null : here.find(name.topic(), name.partition());
-        PartitionView view = partition == null ? null : partition.view();
-        return view == null ? -1 : view.highWatermark();
     }
 
     /** A produce request for one partition has arrived. */
@@ -305,28 +313,34 @@ public final class BrokerLife {
         link.leave()
                 .thenRun(() -> {
                     link.close();
-                    SimLogStore logs = store;
+                    LogDirStore logs = store;
                     Partitions here = partitions;
-                    LogDirectory opened = directory;
-                    if (logs == null || here == null || opened == null || fetchers == null) {
+
+                    if (logs == null || here == null || fetchers == null) {
                         process.kill();
                         onStopped.run();
                         return;
                     }
                     fetchers.close();
-                    logs.finish();
+                    logs.stopSyncing();
+                    var highWatermarks = new HashMap<PartitionName, Long>();
+                    here.all()
+                            .forEach(each ->
+                                    highWatermarks.put(
+                                            each.id().name(),
+                                            here.highWatermark(each.id().name())));
                     here.close()
                             .thenRun(() -> {
-                                closeDirectory(opened);
+                                closeDirectory(logs, highWatermarks);
                                 process.kill();
                                 onStopped.run();
                             });
                 });
     }
 
-    private void closeDirectory(LogDirectory opened) {
+    private void closeDirectory(LogDirStore logs, Map<PartitionName, Long> highWatermarks) {
         try {
-            opened.close(this::highWatermark);
+            logs.close(name -> highWatermarks.getOrDefault(name, -1L));
         } catch (IOException e) {
             // The next start checks what it finds.
             LOG.info("not closed cleanly: {}", e.toString());

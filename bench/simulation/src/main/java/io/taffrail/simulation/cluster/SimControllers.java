@@ -3,6 +3,7 @@ package io.taffrail.simulation.cluster;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandStamp;
 import io.taffrail.controller.command.ControllerCommand;
+import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.command.StampedCommand;
 import io.taffrail.controller.decide.Decider;
 import io.taffrail.controller.liveness.Heartbeats;
@@ -114,6 +115,13 @@ public final class SimControllers {
                         apply(command);
                     }
                 });
+    }
+
+    /** As the registration handler: a second process of a live broker does not reach the log. */
+    void register(RegisterNode command, long previousEpoch, Consumer<CommandReply> onReply) {
+        heartbeats
+                .objection(image, command, previousEpoch, nowMs())
+                .ifPresentOrElse(onReply, () -> propose(command, onReply));
     }
 
     private CommandReply apply(ControllerCommand command) {

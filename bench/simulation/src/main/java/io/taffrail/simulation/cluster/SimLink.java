@@ -2,17 +2,21 @@ package io.taffrail.simulation.cluster;
 
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.NodeAdmitted;
+import io.taffrail.controller.command.CommandReply.ReportsApplied;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.RegisterNode;
+import io.taffrail.controller.command.ControllerCommand.ReportReplicas;
 import io.taffrail.controller.liveness.Heartbeats.Heartbeat;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.ReplicaReport;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,6 +133,17 @@ public final class SimLink {
         ask(answer -> world.controllers().propose(command, answer), onReply);
     }
 
+    /** As {@code ReplicaReports.send}. */
+    void report(ReplicaReport report, IntConsumer onOutcome) {
+        propose(
+                new ReportReplicas(nodeId, nodeEpoch, List.of(report)),
+                reply ->
+                        onOutcome.accept(
+                                reply instanceof ReportsApplied applied
+                                        ? applied.partitionEpochs().getFirst()
+                                        : ReplicaReport.REJECTED));
+    }
+
     private void register() {
         if (isClosed) {
             return;
@@ -143,8 +158,8 @@ public final class SimLink {
                         List.of(new Endpoint("KAFKA", "sim", nodeId)),
                         null,
                         logDirectories);
-        propose(
-                command,
+        this.<CommandReply>ask(
+                answer -> world.controllers().register(command, nodeEpoch, answer),
                 reply -> {
                     if (ofAttempt != attempt || isClosed) {
                         return;

@@ -40,7 +40,7 @@ class PlantedBugsTest {
     @Tag("swarm")
     @CsvSource({
         "a stale proposal for the ISR is taken, controller.decide.IsrRules, refusal, NOTHING",
-        "a lost disk is not noticed, controller.decide.BrokerRules, hasLostADisk, NOTHING",
+        "a lost disk is not noticed, controller.decide.BrokerRules, hasLostItsLogs, NOTHING",
     })
     void isFoundBySome(String what, String className, String methodName, Behaviour behaviour)
             throws Exception {

@@ -81,8 +81,8 @@ final class CompactionCheckpoint {
 
     void write() throws IOException {
         if (hasNews) {
-            hasNews = false;
             Checkpoint.write(disk, file, lines());
+            hasNews = false;
         }
     }
 

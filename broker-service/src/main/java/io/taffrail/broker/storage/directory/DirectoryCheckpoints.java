@@ -9,10 +9,12 @@ import io.taffrail.kernel.disk.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,9 @@ final class DirectoryCheckpoints {
 
     /** Opened since the start: a clean shutdown before it says nothing about them any more. */
     private final Set<PartitionName> opened = ConcurrentHashMap.newKeySet();
+
+    /** Removed here, and still in the files. */
+    private final Set<PartitionName> forgotten = new HashSet<>();
 
     private DirectoryCheckpoints(Disk disk, Path directory) {
         this.disk = disk;
@@ -138,7 +143,47 @@ final class DirectoryCheckpoints {
         }
     }
 
+    /** Forgets the partitions that are not among these. */
+    synchronized void keepOnly(Set<PartitionName> held) {
+        Stream.of(recoveryPoints, logStarts, highWatermarks)
+                .flatMap(offsets -> offsets.keySet().stream())
+                .filter(name -> !held.contains(name))
+                .toList()
+                .forEach(this::forget);
+    }
+
+    /**
+     * A log of this name is about to be created. The files name no topic id, so they must have lost
+     * the offsets of an earlier log before a crash can apply them to this one.
+     */
+    synchronized void beforeCreation(PartitionName partition) throws IOException {
+        forget(partition);
+        if (forgotten.contains(partition)) {
+            write();
+        }
+    }
+
+    /** Treats the log as durable up to that offset, until it is opened. */
+    synchronized void assumeDurable(PartitionName partition, long offset) {
+        recoveryPoints.put(partition, offset);
+        opened.add(partition);
+    }
+
+    Checkpointed of(PartitionName partition) {
+        long end = recoveryPoint(partition);
+        return new Checkpointed(
+                logStarts.getOrDefault(partition, -1L),
+                end,
+                Math.min(end, highWatermark(partition)));
+    }
+
     synchronized void forget(PartitionName partition) {
+        if (recoveryPoints.containsKey(partition)
+                || logStarts.containsKey(partition)
+                || highWatermarks.containsKey(partition)
+                || compactions.of(partition) != Compacted.NEVER) {
+            forgotten.add(partition);
+        }
         cut.remove(partition);
         recoveryPoints.remove(partition);
         logStarts.remove(partition);
@@ -152,6 +197,7 @@ final class DirectoryCheckpoints {
         store(LOG_STARTS, logStarts);
         store(HIGH_WATERMARKS, highWatermarks);
         compactions.write();
+        forgotten.clear();
     }
 
     private void store(String name, Map<PartitionName, Long> offsets) throws IOException {

@@ -9,30 +9,39 @@ import java.nio.file.Path;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whose disk this is: {@code meta.properties}, written once. It keeps a node from serving the disk
  * of another node or cluster that was mounted in the wrong place.
  */
-record DirectoryIdentity(int nodeId, String clusterId, UUID directoryId) {
+public record DirectoryIdentity(int nodeId, String clusterId, UUID directoryId) {
 
     private static final String FILE = "meta.properties";
     private static final String VERSION = "1";
+
+    /** The identity of a directory, or null if it has none yet. */
+    public static @Nullable DirectoryIdentity read(Disk disk, Path directory) throws IOException {
+        Path file = directory.resolve(FILE);
+        return disk.exists(file)
+                ? parse(file, new String(Checkpoint.readAll(disk, file), StandardCharsets.UTF_8))
+                : null;
+    }
 
     /** Reads the identity, checks it, or gives the directory one. */
     static DirectoryIdentity claim(
             Disk disk, Path directory, int nodeId, String clusterId, Supplier<UUID> ids)
             throws IOException {
         Path file = directory.resolve(FILE);
-        if (!disk.exists(file)) {
+        DirectoryIdentity found = read(disk, directory);
+        if (found == null) {
             // Never the old id: a disk that was wiped has lost its records, and must not pass for
             // the one that the cluster knows.
             var fresh = new DirectoryIdentity(nodeId, clusterId, ids.get());
             Checkpoint.replace(disk, file, fresh.toText().getBytes(StandardCharsets.UTF_8));
             return fresh;
         }
-        DirectoryIdentity found =
-                parse(file, new String(Checkpoint.readAll(disk, file), StandardCharsets.UTF_8));
+
         if (found.nodeId != nodeId) {
             throw new IOException(
                     directory

@@ -26,7 +26,7 @@ import java.util.concurrent.locks.LockSupport;
  *
  * <p>The queue needs no bound of its own, since each log has at most one sync under way.
  */
-public final class GroupCommit implements AutoCloseable {
+public final class GroupCommit implements LogSyncs {
 
     private static final long FULL_DISK_RETRY_MS = 1000;
 
@@ -64,12 +64,7 @@ public final class GroupCommit implements AutoCloseable {
         OwnProcess.needs(thread, () -> closed);
     }
 
-    /**
-     * Asks for everything in the log to become durable. To be called on the log's loop after
-     * appends, as often as convenient.
-     *
-     * @param onSynced runs on the loop each time that {@code LogView.syncedOffset} has moved
-     */
+    @Override
     public void request(PartitionLog log, Loop loop, Runnable onSynced) {
         synchronized (this) {
             // From then on the close of a log makes it durable.

@@ -1,6 +1,5 @@
 package io.taffrail.broker.storage.directory;
 
-import io.taffrail.broker.storage.BeforeCut;
 import io.taffrail.broker.storage.Checkpoint;
 import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.LogConfig;
@@ -16,7 +15,6 @@ import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.fault.Invariant;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +65,8 @@ public final class LogDirectory {
     private final Map<PartitionName, UUID> topicIds = new ConcurrentHashMap<>();
     private final Map<PartitionName, PartitionLog> openLogs = new ConcurrentHashMap<>();
     private final DirectoryFolders folders;
+    private final StrayLogs strays;
+    private final LogMoves moves;
     private final DirectoryCheckpoints checkpoints;
     private final Journal journal;
     private final AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
@@ -90,7 +90,9 @@ public final class LogDirectory {
         this.onOffline = onOffline;
         this.room = new DiskSpaceNotices(disk, path);
         this.folders = new DirectoryFolders(disk, path);
+        this.strays = new StrayLogs(disk, path);
         this.checkpoints = DirectoryCheckpoints.read(disk, path);
+        this.moves = new LogMoves(disk, this, folders, checkpoints, topicIds, openLogs);
     }
 
     /**
@@ -134,6 +136,7 @@ public final class LogDirectory {
             disk.delete(cleanFile);
             disk.syncDirectory(path);
             directory.topicIds.putAll(directory.folders.load());
+            directory.folders.unrecognized().forEach(directory.strays::found);
             directory.replayJournal();
             return directory;
         } catch (IOException e) {
@@ -240,6 +243,18 @@ public final class LogDirectory {
         return checkpoints.highWatermark(partition);
     }
 
+    public Checkpointed checkpointed(PartitionName partition) {
+        return checkpoints.of(partition);
+    }
+
+    public LogMoves moves() {
+        return moves;
+    }
+
+    public StrayLogs strays() {
+        return strays;
+    }
+
     public long usableBytes() throws IOException {
         return disk.usableBytes(path);
     }
@@ -262,21 +277,15 @@ public final class LogDirectory {
         UUID known = topicIds.get(partition);
         if (known != null && !known.equals(topicId)) {
             throw new IOException(
-                    partition
-                            + " in "
-                            + path
-                            + " belongs to topic id "
-                            + known
-                            + ", not to "
-                            + topicId
-                            + ": it is left of a deleted topic, delete it first");
+                    "%s in %s belongs to topic id %s, not to %s: it is left of a deleted topic, delete it first"
+                            .formatted(partition, path, known, topicId));
         }
         Path directory = path.resolve(partition.directoryName());
         try {
             if (known == null) {
+                moves.makeRoomFor(partition);
                 PartitionMetadata.create(disk, directory, topicId);
                 disk.syncDirectory(path);
-                checkpoints.forget(partition);
             }
             // What recovery cuts off must not come back either.
             journal.forget(partition.directoryName());
@@ -289,16 +298,15 @@ public final class LogDirectory {
                             checkpoints.logStartOffset(partition),
                             checkpoints.compacted(partition),
                             known == null || wasClean && !checkpoints.wasOpened(partition),
-                            beforeCut(partition));
+                            moves.beforeCut(partition));
             PartitionLog log = PartitionLog.open(start, validator, storage);
             checkpoints.opened(partition);
             topicIds.put(partition, topicId);
             openLogs.put(partition, log);
             return log;
-        } catch (DamagedLogException e) {
-            // The disk works; this replica alone is lost.
-            throw e;
-        } catch (DiskFullException e) {
+        } catch (DamagedLogException | DiskFullException e) {
+            // The disk works; only this replica is affected.
+
             throw e;
         } catch (IOException e) {
             fail(e);
@@ -306,41 +314,9 @@ public final class LogDirectory {
         }
     }
 
-    private BeforeCut beforeCut(PartitionName partition) {
-        return new BeforeCut() {
-            @Override
-            public void lowerRecoveryPoint(long offset) throws IOException {
-                forgetLog();
-                checkpoints.beforeCut(partition, offset, openLogs.get(partition));
-            }
-
-            @Override
-            public void lowerCleanOffset(long offset) throws IOException {
-                checkpoints.lowerCleanOffset(partition, offset);
-            }
-
-            @Override
-            public void forgetLog() throws IOException {
-                journal.forget(partition.directoryName());
-            }
-        };
-    }
-
     /** Closes a log for good and removes it, records and all. On the loop that owns it. */
     public void deleteLog(PartitionName partition) throws IOException {
-        if (!isOffline()) {
-            journal.forget(partition.directoryName());
-        }
-        PartitionLog log = openLogs.remove(partition);
-        if (log != null) {
-            log.closeFiles();
-        }
-        UUID topicId = topicIds.remove(partition);
-        checkpoints.forget(partition);
-        if (topicId != null) {
-            String name = partition.directoryName();
-            folders.remove(name, name + "." + topicId);
-        }
+        moves.deleteLog(partition);
     }
 
     /** Closes a log in the clean way, to be opened again later. On the loop that owns it. */
@@ -364,9 +340,12 @@ public final class LogDirectory {
         if (isOffline()) {
             return;
         }
-        openLogs.forEach((partition, log) -> checkpoints.note(partition, log));
-        for (PartitionName partition : topicIds.keySet()) {
-            checkpoints.noteHighWatermark(partition, highWatermarkOf.applyAsLong(partition));
+        // Or the offsets of a log that is being deleted could be noted for its successor.
+        synchronized (checkpoints) {
+            openLogs.forEach((partition, log) -> checkpoints.note(partition, log));
+            for (PartitionName partition : topicIds.keySet()) {
+                checkpoints.noteHighWatermark(partition, highWatermarkOf.applyAsLong(partition));
+            }
         }
         try {
             checkpoints.write();
@@ -400,15 +379,15 @@ public final class LogDirectory {
      * trusts what it finds; but not after a crash that some log has not been checked since.
      */
     public void close(ToLongFunction<PartitionName> highWatermarkOf) throws IOException {
-        List<PartitionName> stillOpen = new ArrayList<>(openLogs.keySet());
+        boolean areAllClosed = openLogs.isEmpty();
         try {
             if (!isOffline()) {
                 checkpoint(highWatermarkOf);
                 journal.close();
-                if (stillOpen.isEmpty() && disk.exists(path.resolve(Journal.DIRECTORY))) {
+                if (areAllClosed && disk.exists(path.resolve(Journal.DIRECTORY))) {
                     removeJournal();
                 }
-                if (stillOpen.isEmpty() && !isOffline() && isChecked()) {
+                if (areAllClosed && !isOffline() && isChecked()) {
                     Checkpoint.write(disk, path.resolve(CLEAN_FILE), List.of());
                 }
             }

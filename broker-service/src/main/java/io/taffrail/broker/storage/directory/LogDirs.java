@@ -1,6 +1,7 @@
 package io.taffrail.broker.storage.directory;
 
 import io.taffrail.broker.storage.PartitionName;
+import io.taffrail.broker.storage.journal.Journal;
 import io.taffrail.kernel.disk.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,11 +44,26 @@ public final class LogDirs {
             Supplier<UUID> ids,
             Consumer<LogDirectory> onOffline)
             throws IOException {
+        return open(disk, paths, nodeId, clusterId, ids, onOffline, Journal.Size.DEFAULT);
+    }
+
+    /** The same with journals of another size. */
+    public static LogDirs open(
+            Disk disk,
+            List<Path> paths,
+            int nodeId,
+            String clusterId,
+            Supplier<UUID> ids,
+            Consumer<LogDirectory> onOffline,
+            Journal.Size journalSize)
+            throws IOException {
         var directories = new ArrayList<LogDirectory>(paths.size());
         var unopened = new LinkedHashMap<Path, IOException>();
         for (Path path : paths) {
             try {
-                directories.add(LogDirectory.open(disk, path, nodeId, clusterId, ids, onOffline));
+                directories.add(
+                        LogDirectory.open(
+                                disk, path, nodeId, clusterId, ids, onOffline, journalSize));
             } catch (IOException e) {
                 unopened.put(path, e);
             }

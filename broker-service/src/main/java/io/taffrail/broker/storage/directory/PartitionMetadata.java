@@ -29,7 +29,7 @@ final class PartitionMetadata {
                 text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The topic's id, or null when the directory was never finished. */
+    /** The topic's id, or null when the file is missing or names none. */
     static @Nullable UUID read(Disk disk, Path directory) throws IOException {
         Path file = directory.resolve(LogFiles.PARTITION_METADATA);
         if (!disk.exists(file)) {
@@ -38,9 +38,9 @@ final class PartitionMetadata {
         String text = new String(Checkpoint.readAll(disk, file), StandardCharsets.UTF_8);
         int at = text.indexOf(TOPIC_ID);
         try {
-            return UUID.fromString(text.substring(at + TOPIC_ID.length()).strip());
+            return at < 0 ? null : UUID.fromString(text.substring(at + TOPIC_ID.length()).strip());
         } catch (IllegalArgumentException e) {
-            throw new IOException(file + " is damaged: it names no topic id", e);
+            return null;
         }
     }
 }

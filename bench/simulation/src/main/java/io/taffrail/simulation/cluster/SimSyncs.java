@@ -1,0 +1,90 @@
+package io.taffrail.simulation.cluster;
+
+import io.taffrail.broker.storage.directory.LogDirectory;
+import io.taffrail.broker.storage.directory.LogSyncs;
+import io.taffrail.broker.storage.journal.Journal;
+import io.taffrail.broker.storage.journal.SyncTask;
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.kernel.runtime.Loop;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/** The syncs of a log directory on a simulated disk. They take a while, during which logs grow. */
+final class SimSyncs implements LogSyncs {
+
+    private final Journal journal;
+    private final SimProcess process;
+    private final Random random;
+    private final long syncNsMax;
+
+    private final List<Job> jobs = new ArrayList<>();
+
+    private boolean isFinished;
+
+    private record Job(PartitionLog log, Loop loop, SyncTask task, Runnable onSynced) {}
+
+    SimSyncs(LogDirectory directory, SimProcess process, Random random, long syncNsMax) {
+
+        this.journal = directory.journal();
+        this.process = process;
+        this.random = random;
+        this.syncNsMax = syncNsMax;
+    }
+
+    @Override
+    public void request(PartitionLog log, Loop loop, Runnable onSynced) {
+        // The close of a log makes it durable.
+        SyncTask task = isFinished ? null : log.beginSync();
+        if (task != null) {
+            var job = new Job(log, loop, task, onSynced);
+            jobs.add(job);
+            process.after(1 + random.nextLong(syncNsMax), () -> run(job));
+        }
+    }
+
+    private void run(Job job) {
+        if (!jobs.remove(job)) {
+            return;
+        }
+        List<Job> together = random.nextBoolean() ? withOthers(job) : List.of(job);
+        try {
+            if (random.nextInt(4) == 0 || journal.commit(tasksOf(together)) == 0) {
+                for (Job each : together) {
+                    each.task.run();
+                }
+            }
+            if (random.nextInt(8) == 0) {
+                journal.settle();
+            }
+        } catch (IOException e) {
+            together.forEach(each -> each.loop.execute(() -> each.log.failSync(each.task, e)));
+            return;
+        }
+        together.forEach(each -> each.loop.execute(() -> complete(each)));
+    }
+
+    /** The others that wait take part. */
+    private List<Job> withOthers(Job job) {
+        var together = new ArrayList<>(jobs);
+        jobs.clear();
+        together.addFirst(job);
+        return together;
+    }
+
+    private static List<SyncTask> tasksOf(List<Job> jobs) {
+        return jobs.stream().map(Job::task).toList();
+    }
+
+    private void complete(Job job) {
+        job.log.completeSync(job.task);
+        job.onSynced.run();
+    }
+
+    @Override
+    public void close() {
+        isFinished = true;
+        List.copyOf(jobs).forEach(this::run);
+    }
+}

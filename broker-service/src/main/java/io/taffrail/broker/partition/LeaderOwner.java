@@ -1,0 +1,54 @@
+package io.taffrail.broker.partition;
+
+import io.taffrail.broker.partition.LeaderAccess.Granted;
+import io.taffrail.broker.partition.LeaderAccess.Impaired;
+import io.taffrail.broker.partition.LeaderAccess.NotLeading;
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.kernel.metadata.PartitionImage;
+import java.io.IOException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What appends and deletions of records need from their partition. On its loop. */
+record LeaderOwner(
+        PartitionParts parts,
+        Supplier<Role> roles,
+        LogOpening opening,
+        LogUpkeep.Opener opener,
+        Runnable publisher)
+        implements Leadership.Owner {
+
+    @Override
+    public Role role() {
+        return roles.get();
+    }
+
+    @Override
+    public @Nullable PartitionLog log() {
+        return parts.log().get();
+    }
+
+    @Override
+    public LeaderAccess access() {
+        if (role() instanceof Role.Offline offline) {
+            return new Impaired(offline.reason());
+        }
+        PartitionImage assigned = parts.assigned().get();
+        try {
+            if (assigned.leader() == parts.ports().localId()) {
+                opener.open();
+            }
+        } catch (IOException e) {
+            return new Impaired(opening.refusal(e));
+        }
+        PartitionLog log = log();
+        return log != null && role() instanceof Role.Leader leader
+                ? new Granted(leader.state(), log)
+                : new NotLeading(role().notLeading(parts.id(), assigned));
+    }
+
+    @Override
+    public void publish() {
+        publisher.run();
+    }
+}

@@ -1,0 +1,74 @@
+package io.taffrail.broker.partition;
+
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Loop;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What becomes of a log that a broker has: it is deleted only if the metadata proves that it was.
+ */
+sealed interface LogFate {
+
+    record Keep() implements LogFate {}
+
+    record Delete(String why) implements LogFate {}
+
+    record SetAside(String why) implements LogFate {}
+
+    /**
+     * On the log's loop.
+     *
+     * @param open the log, if it is open
+     */
+    default void apply(LogStore store, PartitionId id, @Nullable PartitionLog open, Loop loop) {
+        switch (this) {
+            case Keep _ -> {}
+            case Delete _ -> store.delete(id, open, loop);
+            case SetAside(String why) -> store.setAside(id, open, loop, why);
+        }
+    }
+
+    /**
+     * @param isVerified whether the image is known not to be older than the log
+     * @param mayBeOutdated whether the replica may have been removed and added again unnoticed. Its
+     *     log may then have keys whose tombstones the other replicas have dropped since
+     */
+    static LogFate of(
+            MetadataImage image,
+            PartitionId id,
+            int localId,
+            boolean isVerified,
+            boolean mayBeOutdated) {
+        if (image.recovery().wasDeleted(id.topicId(), id.topic())) {
+            return new Delete("its topic was deleted");
+        }
+        TopicImage topic = image.topic(id.topicId());
+        PartitionImage partition =
+                topic == null || !topic.name().equals(id.topic())
+                        ? null
+                        : topic.partition(id.partition());
+        if (partition == null) {
+            return new SetAside(
+                    "the metadata neither has "
+                            + id
+                            + " with topic id "
+                            + id.topicId()
+                            + " nor records its deletion");
+        }
+        boolean isOutdated =
+                mayBeOutdated
+                        && partition.addingReplicas().contains(localId)
+                        && !partition.isEligible(localId);
+        if (partition.hasReplica(localId) && !isOutdated) {
+            return new Keep();
+        }
+        String why =
+                isOutdated
+                        ? "it may be left from an earlier assignment"
+                        : "it is assigned to other brokers";
+        return isVerified && !partition.isr().isEmpty() ? new Delete(why) : new SetAside(why);
+    }
+}

@@ -1,0 +1,18 @@
+package io.taffrail.broker.partition;
+
+import java.io.IOException;
+
+/**
+ * The replica may lack records, and is not used until the controller has taken that into account.
+ */
+final class LogInDoubtException extends IOException {
+
+    private static final long serialVersionUID = 1L;
+
+    LogInDoubtException(PartitionId id) {
+        super(
+                "this replica of "
+                        + id
+                        + " may lack records and waits for an election (docs/RECOVERY.md)");
+    }
+}

@@ -1,0 +1,257 @@
+package io.taffrail.broker.partition;
+
+import io.taffrail.broker.recovery.Doubt;
+import io.taffrail.broker.storage.LogConfig;
+import io.taffrail.kernel.disk.DiskFullException;
+import io.taffrail.kernel.metadata.LogReport;
+import io.taffrail.kernel.metadata.LogReport.Condition;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.ReplicaReport;
+import io.taffrail.kernel.runtime.Loop;
+import java.io.IOException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps an incomplete replica from leading, and a complete one from being truncated to it. A
+ * replica in doubt stays closed and is reported until it is out of the ISR and ELR under a leader,
+ * or has been elected in spite of its report. On the partition's loop.
+ */
+final class ReplicaCheck {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaCheck.class);
+    private static final long RETRY_MS = 250;
+    private static final int NONE = -1;
+
+    private final PartitionId id;
+    private final PartitionPorts ports;
+    private final Loop loop;
+    private final Supplier<PartitionImage> assigned;
+    private final PartitionParts parts;
+    private final Supplier<LogConfig> config;
+    private final Runnable onResolved;
+
+    /** The partition epoch from which the metadata reflects the doubt. */
+    private int confirmedEpoch = NONE;
+
+    /** The leader epoch, without a leader, for which the controller has this log's end. */
+    private int reportedEpoch = NONE;
+
+    private Condition reportedCondition = Condition.INTACT;
+    private int warnedEpoch = NONE;
+    private boolean isUnavailable;
+    private boolean hasDiskFailed;
+    private boolean isSending;
+    private boolean isRetrying;
+    private boolean isOver;
+
+    /**
+     * @param onResolved told when the log can be opened again
+     */
+    ReplicaCheck(PartitionParts parts, Supplier<LogConfig> config, Runnable onResolved) {
+        this.parts = parts;
+        this.id = parts.id();
+        this.ports = parts.ports();
+        this.loop = parts.loop();
+        this.assigned = parts.assigned();
+        this.config = config;
+        this.onResolved = onResolved;
+    }
+
+    PartitionParts parts() {
+        return parts;
+    }
+
+    /** Does what the partition's current state calls for. */
+    void review() {
+        if (isOver || isSending || !ports.store().reportsReplicas()) {
+            return;
+        }
+        PartitionImage now = assigned.get();
+        Doubt doubt = ports.store().doubt(id);
+        boolean isEligible = now.isEligible(ports.localId());
+        boolean isConfirmed = confirmedEpoch != NONE && now.partitionEpoch() >= confirmedEpoch;
+        if (doubt != null && now.hasLeader() && (!isEligible || isConfirmed)) {
+            resolve(doubt, now.leader());
+        } else if (isEligible
+                ? (doubt != null && confirmedEpoch == NONE) || isUnavailable
+                : !now.hasLeader()
+                        && (reportedEpoch != now.leaderEpoch()
+                                || reportedCondition == Condition.UNAVAILABLE)) {
+            report(now);
+        }
+    }
+
+    private void report(PartitionImage now) {
+        LogReport log = inspect();
+        int localId = ports.localId();
+        boolean isEligible = now.isEligible(localId);
+        Doubt doubt = ports.store().doubt(id);
+        if (isEligible && isUnavailable) {
+            // Another replica can become able to take over without a change of this partition.
+            if (now.replicas().size() > 1) {
+                reviewLater();
+            }
+            if (now.replicas().stream()
+                    .noneMatch(each ->
+                            each != localId
+                                    && now.isEligible(each)
+                                    && ports.isActive().test(each))) {
+                return;
+            }
+        } else if (isEligible
+                ? doubt == null
+                : isUnavailable && reportedEpoch == now.leaderEpoch()) {
+            return;
+        } else if (doubt != null
+                && isEligible
+                && now.replicas().size() == 1
+                && log.endOffset() >= log.committedEnd()
+                && log.lastEpoch() <= now.leaderEpoch()) {
+            resolve(doubt, localId);
+            return;
+        } else if (doubt != null && doubt.condition() != Condition.UNSYNCED) {
+            LOG.warn(
+                    "{} may lack records (it ends at offset {}) and serves none until a complete replica leads: see docs/RECOVERY.md",
+                    id,
+                    log.endOffset());
+        }
+        send(now, log);
+    }
+
+    /** Where the log ends. A closed log stays closed. */
+    LogReport inspect() {
+        PartitionView open = parts.published().view();
+        LogReport log = LogReport.of(Condition.UNAVAILABLE);
+        try {
+            if (!hasDiskFailed) {
+                log =
+                        open == null
+                                ? ports.store().inspect(id, config.get(), loop)
+                                : new LogReport(
+                                        Condition.INTACT,
+                                        open.log().leaderEpochs().latest(),
+                                        open.log().logStartOffset(),
+                                        open.log().endOffset(),
+                                        open.highWatermark());
+            }
+        } catch (IOException e) {
+            LOG.debug("cannot inspect the log of {}", id, e);
+            if (e instanceof LogLeavingException || e instanceof DiskFullException) {
+                reviewLater();
+            }
+        }
+        isUnavailable = log.condition() == Condition.UNAVAILABLE;
+        return log;
+    }
+
+    private void send(PartitionImage asOf, LogReport log) {
+        isSending = true;
+        ports.reports()
+                .send(
+                        new ReplicaReport(id.topicId(), id.partition(), asOf.partitionEpoch(), log),
+                        epoch -> loop.execute(() -> onOutcome(asOf, log.condition(), epoch)));
+    }
+
+    private void onOutcome(PartitionImage asOf, Condition condition, int partitionEpoch) {
+        isSending = false;
+        if (partitionEpoch == ReplicaReport.REJECTED) {
+            reviewLater();
+        } else if (condition != Condition.AHEAD_OF_LEADER) {
+            reportedEpoch = asOf.hasLeader() ? NONE : asOf.leaderEpoch();
+            reportedCondition = condition;
+            if (condition != Condition.UNAVAILABLE && condition != Condition.INTACT) {
+                confirmedEpoch = partitionEpoch;
+            }
+        }
+        if (assigned.get().partitionEpoch() != asOf.partitionEpoch()) {
+            review();
+        }
+    }
+
+    private void reviewLater() {
+        if (!isRetrying) {
+            isRetrying = true;
+            loop.schedule(
+                    RETRY_MS,
+                    () -> {
+                        isRetrying = false;
+                        review();
+                    });
+        }
+    }
+
+    private void resolve(Doubt doubt, int leader) {
+        if (doubt.condition() == Condition.DAMAGED && leader != ports.localId()) {
+            ports.store()
+                    .setAside(
+                            id,
+                            null,
+                            loop,
+                            "its first segments are missing, so it is copied from the leader");
+        }
+        confirmedEpoch = NONE;
+        ports.store().resolveDoubt(id);
+        onResolved.run();
+    }
+
+    void onDiskFailed() {
+        hasDiskFailed = true;
+        isUnavailable = true;
+        loop.execute(this::review);
+    }
+
+    /** The log could not be opened. */
+    void onUnusable(IOException why) {
+        if (!(why instanceof LogLeavingException || why instanceof DiskFullException)) {
+            boolean wasUnavailable = isUnavailable;
+            isUnavailable = !(why instanceof LogInDoubtException);
+            if (!wasUnavailable || !isUnavailable) {
+                loop.execute(this::review);
+            }
+        }
+    }
+
+    /** The log has been replaced, so earlier reports do not describe it. */
+    void restart() {
+        confirmedEpoch = NONE;
+        reportedEpoch = NONE;
+        review();
+    }
+
+    /**
+     * The leader lacks records that this replica knows to be committed. An eligible replica keeps
+     * them and reports the leader. For any other, an election has given them up: it keeps a copy.
+     *
+     * @return whether the log may be truncated
+     */
+    boolean mayDropCommitted(long fromOffset, long highWatermark) throws IOException {
+        PartitionImage now = assigned.get();
+        String why =
+                "broker %d leads %s without its committed offsets %d to %d"
+                        .formatted(now.leader(), id, fromOffset, highWatermark - 1);
+        if (!now.isEligible(ports.localId())) {
+            ports.store().preserve(id, fromOffset, why);
+            return true;
+        }
+        if (warnedEpoch != now.leaderEpoch()) {
+            warnedEpoch = now.leaderEpoch();
+            LOG.error(
+                    "{}: {}",
+                    why,
+                    ports.store().reportsReplicas()
+                            ? "this replica keeps them and requests an election"
+                            : "stop that broker, so that this replica is elected");
+        }
+        if (!isSending && ports.store().reportsReplicas()) {
+            send(now, LogReport.of(Condition.AHEAD_OF_LEADER));
+        }
+        return false;
+    }
+
+    /** The partition is no longer on this broker. */
+    void end() {
+        isOver = true;
+    }
+}

@@ -1,0 +1,68 @@
+package io.taffrail.broker.partition;
+
+import io.taffrail.broker.storage.directory.StrayLog;
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.kernel.metadata.LogReport;
+import io.taffrail.kernel.metadata.RulesLevels;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Makes a stray log the log of a partition, provided that this cannot replace any record. */
+public final class StrayAdoption {
+
+    private StrayAdoption() {}
+
+    /**
+     * Any thread.
+     *
+     * @return completes on the partition's loop; fails with an {@link IOException} that names the
+     *     remedy
+     */
+    public static CompletableFuture<Void> adopt(Partition partition, StrayLog stray) {
+        var done = new CompletableFuture<Void>();
+        partition
+                .loop()
+                .execute(() -> {
+                    ReplicaCheck check = partition.check();
+                    try {
+                        require(check.parts(), check.inspect());
+                        partition.forgetLog();
+                        check.parts().ports().store().adopt(partition.id(), stray);
+                        done.complete(null);
+                    } catch (IOException e) {
+                        done.completeExceptionally(e);
+                    }
+                    check.restart();
+                });
+        return done;
+    }
+
+    private static void require(PartitionParts parts, LogReport current) throws IOException {
+        PartitionId id = parts.id();
+        List<Integer> replicas = parts.assigned().get().replicas();
+        PartitionLog open = parts.log().get();
+        if (!parts.ports().store().reportsReplicas()) {
+            throw new IOException(
+                    "Adopting a log requires %s %d. Raise the level first."
+                            .formatted(RulesLevels.FEATURE, RulesLevels.REPLICA_REPORTS));
+        }
+        if (replicas.size() > 1) {
+            throw new IOException(
+                    "%s has the replicas %s. Adopt the log into a partition whose only replica is on broker %d, then add replicas."
+                            .formatted(id, replicas, parts.ports().localId()));
+        }
+        if (current.endOffset() > 0) {
+            throw new IOException(
+                    "%s has records up to offset %d. Adopt the log into a new topic."
+                            .formatted(id, current.endOffset()));
+        }
+        if (current.condition() == LogReport.Condition.UNAVAILABLE
+                || (open != null && open.isSyncing())) {
+            throw new IOException(
+                    "The log of "
+                            + id
+                            + " is being synced or cannot be read. Retry, or see the broker's log.");
+        }
+    }
+}

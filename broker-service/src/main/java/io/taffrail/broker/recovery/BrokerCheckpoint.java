@@ -1,0 +1,128 @@
+package io.taffrail.broker.recovery;
+
+import io.taffrail.broker.storage.Checkpoint;
+import io.taffrail.kernel.disk.Disk;
+import io.taffrail.kernel.metadata.LogReport.Condition;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.metadata.RecoveryImage.Key;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code broker-checkpoint}: what the next start must know about this run, the same in every log
+ * directory. See {@code docs/formats/log-directory.md} for the lines and {@link Checkpoint} for
+ * crashes.
+ *
+ * @param incarnations the latest processes that used the directory, oldest first
+ * @param absent the broker's directories that could not be opened in this run
+ * @param topics those whose offsets the other checkpoints hold, which name topics by name alone
+ * @param unsynced topics whose records were acknowledged without a sync in this run
+ */
+record BrokerCheckpoint(
+        List<UUID> incarnations,
+        Set<UUID> absent,
+        Seen seen,
+        Set<UUID> topics,
+        Set<UUID> unsynced,
+        Map<Key, Doubt> doubts) {
+
+    private static final String FILE = "broker-checkpoint";
+
+    /** Values of the metadata that only grow. */
+    record Seen(long index, long nodeEpoch, long nextProducerId) {
+
+        static Seen of(MetadataImage image, int nodeId) {
+            NodeImage node = image.node(nodeId);
+            return new Seen(
+                    image.appliedIndex(), node == null ? -1 : node.epoch(), image.nextProducerId());
+        }
+
+        boolean isNewerThan(Seen other) {
+            // An operator may have unregistered the node.
+            return index > other.index
+                    || nextProducerId > other.nextProducerId
+                    || (other.nodeEpoch >= 0 && nodeEpoch > other.nodeEpoch);
+        }
+    }
+
+    /** Null if the directory has none. */
+    static @Nullable BrokerCheckpoint read(Disk disk, Path directory) throws IOException {
+        Path file = directory.resolve(FILE);
+        var incarnations = new ArrayList<UUID>();
+        var absent = new HashSet<UUID>();
+        var topics = new HashSet<UUID>();
+        var unsynced = new HashSet<UUID>();
+        var doubts = new HashMap<Key, Doubt>();
+        Seen seen = null;
+        for (String line : Checkpoint.read(disk, file)) {
+            String[] fields = line.split(" ", -1);
+            try {
+                switch (fields[0]) {
+                    case "incarnation" -> incarnations.add(UUID.fromString(fields[1]));
+                    case "absent" -> absent.add(UUID.fromString(fields[1]));
+                    case "topic" -> topics.add(UUID.fromString(fields[1]));
+                    case "unsynced" -> unsynced.add(UUID.fromString(fields[1]));
+                    case "metadata" ->
+                            seen =
+                                    new Seen(
+                                            Long.parseLong(fields[1]),
+                                            Long.parseLong(fields[2]),
+                                            Long.parseLong(fields[3]));
+                    case "doubt" ->
+                            doubts.put(
+                                    new Key(
+                                            UUID.fromString(fields[1]),
+                                            Integer.parseInt(fields[2])),
+                                    new Doubt(
+                                            Condition.valueOf(fields[3]),
+                                            Long.parseLong(fields[4])));
+                    default -> throw new IllegalArgumentException("unknown kind of line");
+                }
+            } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
+                throw new IOException(file + " has the invalid line '" + line + "'", e);
+            }
+        }
+        return seen == null
+                ? null
+                : new BrokerCheckpoint(incarnations, absent, seen, topics, unsynced, doubts);
+    }
+
+    void write(Disk disk, Path directory) throws IOException {
+        var lines = new ArrayList<String>();
+        lines.add("metadata " + seen.index + " " + seen.nodeEpoch + " " + seen.nextProducerId);
+        incarnations.forEach(id -> lines.add("incarnation " + id));
+        new TreeSet<>(absent).forEach(id -> lines.add("absent " + id));
+        new TreeSet<>(topics).forEach(id -> lines.add("topic " + id));
+        new TreeSet<>(unsynced).forEach(id -> lines.add("unsynced " + id));
+        new TreeMap<>(doubts)
+                .forEach((key, doubt) ->
+                        lines.add(
+                                "doubt "
+                                        + key.topicId()
+                                        + " "
+                                        + key.partition()
+                                        + " "
+                                        + doubt.condition()
+                                        + " "
+                                        + doubt.committedEnd()));
+        Checkpoint.write(disk, directory.resolve(FILE), lines);
+    }
+
+    static void delete(Disk disk, Path directory) throws IOException {
+        if (disk.exists(directory.resolve(FILE))) {
+            disk.delete(directory.resolve(FILE));
+            disk.syncDirectory(directory);
+        }
+    }
+}

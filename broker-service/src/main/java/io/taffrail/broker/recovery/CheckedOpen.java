@@ -1,0 +1,76 @@
+package io.taffrail.broker.recovery;
+
+import io.taffrail.broker.storage.DamagedLogException;
+import io.taffrail.broker.storage.LogConfig;
+import io.taffrail.broker.storage.PartitionName;
+import io.taffrail.broker.storage.directory.Checkpointed;
+import io.taffrail.broker.storage.directory.LogDirectory;
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.storage.validation.BatchValidator;
+import io.taffrail.kernel.metadata.LogReport.Condition;
+import io.taffrail.kernel.metadata.RecoveryImage.Key;
+import java.io.IOException;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens a log, and puts it in doubt if it lacks records that its checkpoints say it had. */
+public final class CheckedOpen {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CheckedOpen.class);
+
+    private CheckedOpen() {}
+
+    /** A damaged log is truncated at the damage, after the rest has been copied to a stray log. */
+    public static PartitionLog open(
+            LogDirectory directory,
+            PartitionName name,
+            UUID topicId,
+            LogConfig config,
+            BatchValidator validator,
+            DoubtLedger doubts)
+            throws IOException {
+        if (!doubts.isEnabled() || !directory.holds(name)) {
+            return directory.openLog(name, topicId, config, validator);
+        }
+        var key = new Key(topicId, name.partition());
+        Checkpointed had = directory.checkpointed(name);
+        long salvagedFrom = Long.MAX_VALUE;
+        PartitionLog log = null;
+        while (log == null) {
+            try {
+                log = directory.openLog(name, topicId, config, validator);
+            } catch (DamagedLogException damage) {
+                // Each attempt reads further back, and can find earlier damage.
+                if (damage.segmentBaseOffset() >= salvagedFrom) {
+                    throw damage;
+                }
+                salvagedFrom = damage.segmentBaseOffset();
+                doubts.raise(key, new Doubt(Condition.INCOMPLETE, had.committedEnd()));
+                directory.moves().salvage(name, damage);
+            }
+        }
+        LogView view = log.view();
+        if (view.endOffset() < had.endOffset()) {
+            LOG.error(
+                    "the log in {} ends at offset {}, and had records up to {}",
+                    log.directory(),
+                    view.endOffset(),
+                    had.endOffset());
+            doubts.raise(key, new Doubt(Condition.INCOMPLETE, had.committedEnd()));
+        }
+        // After a crash, retention may have deleted more than the checkpoint shows.
+        if (log.recoveryReport().wasClean()
+                && had.startOffset() >= 0
+                && view.logStartOffset() > had.startOffset()) {
+            LOG.error(
+                    "the log in {} starts at offset {}, and had records from {}",
+                    log.directory(),
+                    view.logStartOffset(),
+                    had.startOffset());
+            doubts.raise(key, new Doubt(Condition.DAMAGED, had.committedEnd()));
+        }
+        return log;
+    }
+}

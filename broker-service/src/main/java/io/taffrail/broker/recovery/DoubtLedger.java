@@ -1,0 +1,200 @@
+package io.taffrail.broker.recovery;
+
+import io.taffrail.broker.recovery.BrokerCheckpoint.Seen;
+import io.taffrail.broker.storage.directory.LogDirectory;
+import io.taffrail.broker.storage.directory.LogDirs;
+import io.taffrail.kernel.disk.Disk;
+import io.taffrail.kernel.disk.DiskFullException;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.metadata.RecoveryImage.Key;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The replicas of a broker that are in doubt, and what the next start needs to find more of them. A
+ * doubt is durable before its evidence is overwritten. Its end is written with the next checkpoint:
+ * a doubt that returns after a crash only costs another report. Below level {@link
+ * RulesLevels#REPLICA_REPORTS} there are no doubts and no file.
+ */
+public final class DoubtLedger {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DoubtLedger.class);
+
+    /** Starts that failed before their registration must not displace the registered one. */
+    private static final int INCARNATIONS_MAX = 8;
+
+    private final Disk disk;
+    private final LogDirs dirs;
+    private final int nodeId;
+    private final List<UUID> incarnations;
+    private final Set<UUID> absent = new TreeSet<>();
+    private final boolean isMetadataVerified;
+    private final Map<Key, Doubt> doubts = new ConcurrentHashMap<>();
+    private final Set<UUID> unsynced = new HashSet<>();
+    private Set<UUID> topics;
+    private volatile MetadataImage image;
+    private @Nullable BrokerCheckpoint written;
+
+    private DoubtLedger(Disk disk, LogDirs dirs, StartCheck check, UUID incarnation) {
+        this.disk = disk;
+        this.dirs = dirs;
+        this.nodeId = check.nodeId;
+        this.image = check.image;
+        this.isMetadataVerified = !check.checkpoints.isEmpty() && !check.isMetadataOlder;
+        this.topics = heldTopics();
+        var earlier = new LinkedHashSet<UUID>();
+        check.checkpoints.values().forEach(each -> earlier.addAll(each.incarnations()));
+        NodeImage registered = image.node(nodeId);
+        if (registered != null) {
+            earlier.addLast(registered.incarnationId());
+            // Still the broker's, so that an empty directory in their place is recognized.
+            registered.logDirectories().stream()
+                    .filter(id -> check.absent.contains(id) || check.isUnopened(id, dirs))
+                    .forEach(absent::add);
+        }
+        earlier.addLast(incarnation);
+        this.incarnations =
+                earlier.stream().skip(Math.max(0, earlier.size() - INCARNATIONS_MAX)).toList();
+    }
+
+    /** Finds the doubts of a start and makes them durable. To be called before the registration. */
+    public static DoubtLedger begin(Disk disk, LogDirs dirs, StartCheck check, UUID incarnation)
+            throws IOException {
+        var ledger = new DoubtLedger(disk, dirs, check, incarnation);
+        var found = new StartDoubts(check, dirs);
+        found.setAsideDuplicates();
+        if (ledger.isEnabled()) {
+            ledger.doubts.putAll(found.all());
+            ledger.write();
+        }
+        if (ledger.written == null) {
+            ledger.deleteFiles();
+        }
+        dirs.directories().forEach(each -> each.moves().forgetMissingLogs());
+        return ledger;
+    }
+
+    public boolean isEnabled() {
+        return image.hasReplicaReports();
+    }
+
+    /** Whether the metadata is known to include everything that this broker saw in its last run. */
+    public boolean isMetadataVerified() {
+        return isMetadataVerified;
+    }
+
+    /** The directory ids to register with. */
+    public List<UUID> directoryIds() {
+        return Stream.concat(
+                        dirs.directories().stream().map(LogDirectory::directoryId),
+                        isEnabled() ? absent.stream() : Stream.empty())
+                .toList();
+    }
+
+    public @Nullable Doubt of(Key replica) {
+        return doubts.get(replica);
+    }
+
+    /** Durable when this returns, unless the disk is full or has failed. */
+    public synchronized void raise(Key replica, Doubt doubt) {
+        doubts.merge(replica, doubt, Doubt::and);
+        write();
+    }
+
+    public void resolve(Key replica) {
+        doubts.remove(replica);
+    }
+
+    /**
+     * To be called before partitions act on an image.
+     *
+     * @param unsyncedTopics topics that acknowledge without a sync from now on
+     */
+    public synchronized void follow(MetadataImage next, Set<UUID> unsyncedTopics) {
+        boolean wasEnabled = isEnabled();
+        image = next;
+        boolean isNews = unsynced.addAll(unsyncedTopics);
+        if (wasEnabled && !isEnabled()) {
+            doubts.clear();
+            deleteFiles();
+        } else if (isNews || !wasEnabled) {
+            write();
+        }
+    }
+
+    /** Writes the offset checkpoints, and then what belongs to them. */
+    public void checkpoint(Runnable offsets) {
+        Set<UUID> held = heldTopics();
+        offsets.run();
+        synchronized (this) {
+            topics = held;
+            unsynced.removeIf(id -> image.topic(id) == null);
+            doubts.keySet().removeIf(key -> image.topic(key.topicId()) == null);
+            write();
+        }
+    }
+
+    private Set<UUID> heldTopics() {
+        return dirs.directories().stream()
+                .flatMap(each -> each.partitions().values().stream())
+                .collect(Collectors.toSet());
+    }
+
+    private synchronized void write() {
+        if (!isEnabled()) {
+            return;
+        }
+        var now =
+                new BrokerCheckpoint(
+                        incarnations,
+                        absent,
+                        Seen.of(image, nodeId),
+                        topics,
+                        Set.copyOf(unsynced),
+                        Map.copyOf(doubts));
+        if (!now.equals(written)) {
+            written = inEach(path -> now.write(disk, path)) ? now : null;
+        }
+    }
+
+    /** A file that this run cannot update would make the directory look like an older copy. */
+    private void deleteFiles() {
+        written = null;
+        inEach(path -> BrokerCheckpoint.delete(disk, path));
+    }
+
+    private interface Change {
+        void in(Path directory) throws IOException;
+    }
+
+    private boolean inEach(Change change) {
+        boolean isDone = true;
+        for (LogDirectory directory : dirs.directories()) {
+            try {
+                if (!directory.isOffline()) {
+                    change.in(directory.path());
+                }
+            } catch (DiskFullException e) {
+                LOG.warn("cannot write the broker checkpoint: {} is full", directory.path());
+                isDone = false;
+            } catch (IOException e) {
+                directory.fail(e);
+            }
+        }
+        return isDone;
+    }
+}

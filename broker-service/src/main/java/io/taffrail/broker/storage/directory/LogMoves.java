@@ -1,0 +1,161 @@
+package io.taffrail.broker.storage.directory;
+
+import io.taffrail.broker.storage.BeforeCut;
+import io.taffrail.broker.storage.DamagedLogException;
+import io.taffrail.broker.storage.LogFiles;
+import io.taffrail.broker.storage.PartitionName;
+import io.taffrail.broker.storage.journal.Journal;
+import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.kernel.disk.Disk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes logs, or parts of them, out of a log directory and into it, and keeps the journal and the
+ * checkpoints in step: both know a log by its name alone. On the loop that owns the log.
+ */
+public final class LogMoves {
+
+    private final Disk disk;
+    private final LogDirectory owner;
+    private final Path path;
+    private final Journal journal;
+    private final StrayLogs strays;
+    private final DirectoryFolders folders;
+    private final DirectoryCheckpoints checkpoints;
+    private final Map<PartitionName, UUID> topicIds;
+    private final Map<PartitionName, PartitionLog> openLogs;
+
+    LogMoves(
+            Disk disk,
+            LogDirectory owner,
+            DirectoryFolders folders,
+            DirectoryCheckpoints checkpoints,
+            Map<PartitionName, UUID> topicIds,
+            Map<PartitionName, PartitionLog> openLogs) {
+        this.disk = disk;
+        this.owner = owner;
+        this.path = owner.path();
+        this.journal = owner.journal();
+        this.strays = owner.strays();
+        this.folders = folders;
+        this.checkpoints = checkpoints;
+        this.topicIds = topicIds;
+        this.openLogs = openLogs;
+    }
+
+    /** Drops the checkpoints of logs that are not here. */
+    public void forgetMissingLogs() {
+        checkpoints.keepOnly(topicIds.keySet());
+    }
+
+    BeforeCut beforeCut(PartitionName partition) {
+        return new BeforeCut() {
+            @Override
+            public void lowerRecoveryPoint(long offset) throws IOException {
+                forgetLog();
+                checkpoints.beforeCut(partition, offset, openLogs.get(partition));
+            }
+
+            @Override
+            public void lowerCleanOffset(long offset) throws IOException {
+                checkpoints.lowerCleanOffset(partition, offset);
+            }
+
+            @Override
+            public void forgetLog() throws IOException {
+                journal.forget(partition.directoryName());
+            }
+        };
+    }
+
+    /** Whatever has the partition's name here is not known to be its log. */
+    void makeRoomFor(PartitionName partition) throws IOException {
+        if (DirectoryFolders.hasContent(disk, path.resolve(partition.directoryName()))) {
+            strays.setAside(
+                    partition, null, "it names no topic id, and " + partition + " needs its name");
+        }
+        checkpoints.beforeCreation(partition);
+    }
+
+    /** Closes a log for good and removes it, records and all. On the loop that owns it. */
+    void deleteLog(PartitionName partition) throws IOException {
+        UUID topicId = release(partition);
+        if (topicId != null) {
+            folders.remove(
+                    partition.directoryName(), DirectoryFolders.retiredName(partition, topicId));
+        }
+        checkpoints.forget(partition);
+    }
+
+    /** As {@link #deleteLog}, but the files stay as a stray log. */
+    public void setAside(PartitionName partition, String why) throws IOException {
+        UUID topicId = release(partition);
+        if (topicId != null) {
+            strays.setAside(partition, topicId, why);
+        }
+        checkpoints.forget(partition);
+    }
+
+    private @Nullable UUID release(PartitionName partition) throws IOException {
+        if (!owner.isOffline()) {
+            journal.forget(partition.directoryName());
+        }
+        PartitionLog log = openLogs.remove(partition);
+        if (log != null) {
+            log.closeFiles();
+        }
+        return topicIds.remove(partition);
+    }
+
+    /** Keeps a copy of an open log's records from the offset on, as a stray log. */
+    public void preserve(PartitionName partition, long fromOffset, String why) throws IOException {
+        strays.copyRecords(
+                partition,
+                Objects.requireNonNull(topicIds.get(partition)),
+                Objects.requireNonNull(openLogs.get(partition)).view(),
+                fromOffset,
+                why);
+    }
+
+    /**
+     * Keeps a copy of a log that could not be opened, from its damaged segment on. The next {@link
+     * #openLog} truncates the log at the damage.
+     */
+    public void salvage(PartitionName partition, DamagedLogException damage) throws IOException {
+        long base = Math.max(0, damage.segmentBaseOffset());
+        strays.copySegments(
+                partition,
+                Objects.requireNonNull(topicIds.get(partition)),
+                base,
+                String.valueOf(damage.getMessage()));
+        checkpoints.beforeCut(partition, base, null);
+        checkpoints.opened(partition);
+    }
+
+    /** Makes one of this directory's stray logs the log of a partition that has none. */
+    public void adopt(StrayLog stray, PartitionName partition, UUID topicId) throws IOException {
+        Path directory = path.resolve(partition.directoryName());
+        if (!stray.path().equals(directory)) {
+            makeRoomFor(partition);
+            disk.delete(directory);
+        }
+        checkpoints.beforeCreation(partition);
+        PartitionMetadata.create(disk, stray.path(), topicId);
+        disk.rename(stray.path(), directory);
+        disk.syncDirectory(path);
+        strays.adopted(stray);
+        // Damage before the last segment must not pass for a torn write, which is truncated.
+        checkpoints.assumeDurable(
+                partition,
+                disk.list(directory).stream()
+                        .mapToLong(name -> LogFiles.offsetOf(name, LogFiles.LOG))
+                        .max()
+                        .orElse(0));
+        topicIds.put(partition, topicId);
+    }
+}

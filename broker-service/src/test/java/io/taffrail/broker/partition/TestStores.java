@@ -1,0 +1,28 @@
+package io.taffrail.broker.partition;
+
+import io.taffrail.broker.recovery.DoubtLedger;
+import io.taffrail.broker.recovery.StartCheck;
+import io.taffrail.broker.storage.directory.DiskObserver;
+import io.taffrail.broker.storage.directory.GroupCommit;
+import io.taffrail.broker.storage.directory.LogDirs;
+import io.taffrail.kernel.disk.Disk;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.runtime.Clock;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+/** Real stores for tests that need no cluster. */
+final class TestStores {
+
+    private TestStores() {}
+
+    static LogDirStore of(LogDirs dirs) throws IOException {
+        var check = StartCheck.run(Disk.real(), List.of(), 1, MetadataImage.EMPTY, Set.of());
+        return new LogDirStore(
+                dirs,
+                DoubtLedger.begin(Disk.real(), dirs, check, UUID.randomUUID()),
+                directory -> new GroupCommit(directory, Clock.system(), DiskObserver.NONE));
+    }
+}
