@@ -13,6 +13,7 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.GroupInfoReply;
+import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
@@ -117,6 +118,22 @@ final class PeerProbe implements AutoCloseable {
             GroupInfoReply info =
                     client.getGroupManagementApi(RatisNames.peerId(id)).info(RatisNames.GROUP);
             return info.isSuccess() ? Optional.of(end(info.getLogInfoProto())) : Optional.empty();
+        } catch (IOException | StatusRuntimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * @return the id of another controller's cluster, which is an empty string while it has none;
+     *     empty when it did not respond
+     */
+    Optional<String> clusterId(int id) {
+        try {
+            RaftClientReply reply =
+                    client.io().sendStaleRead(Message.EMPTY, -1, RatisNames.peerId(id));
+            return reply.isSuccess()
+                    ? Optional.of(reply.getMessage().getContent().toStringUtf8())
+                    : Optional.empty();
         } catch (IOException | StatusRuntimeException e) {
             return Optional.empty();
         }

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -52,6 +53,8 @@ public final class RatisMetadataLog implements MetadataLog {
     private final SplittableRandom chance;
     private final Consumer<Throwable> onBroken;
     private final AppliedState state = new AppliedState();
+    private final ClusterIdFile clusterId;
+    private final ClusterCheck clusterCheck;
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
     private final AtomicInteger pending = new AtomicInteger();
@@ -74,6 +77,9 @@ public final class RatisMetadataLog implements MetadataLog {
         this.clock = clock;
         this.chance = new SplittableRandom(seed);
         this.onBroken = onBroken;
+        this.clusterId = new ClusterIdFile(config.directory());
+        this.clusterCheck = new ClusterCheck(config, clusterId::id, onBroken);
+        state.listen(clusterId);
     }
 
     @Override
@@ -88,6 +94,8 @@ public final class RatisMetadataLog implements MetadataLog {
         if (marker.isThere()) {
             marker.deleteLog();
         }
+        clusterId.load(marker.hasLog());
+        clusterCheck.beforeStart();
         try {
             new LogCheck(config.directory()).mend();
             open(marker);
@@ -101,6 +109,7 @@ public final class RatisMetadataLog implements MetadataLog {
         var machine =
                 new RatisStateMachine(
                         state,
+                        clusterId::id,
                         this::onLeadership,
                         this::onLeaderChanged,
                         onBroken,
@@ -110,7 +119,7 @@ public final class RatisMetadataLog implements MetadataLog {
                         .setServerId(RatisNames.peerId(config.nodeId()))
                         .setStateMachine(machine)
                         .setProperties(RatisProperties.of(config))
-                        .setParameters(ChangeOver.parameters(config))
+                        .setParameters(parameters())
                         .setOption(marker.hasLog() ? StartupOption.RECOVER : StartupOption.FORMAT);
         boolean mustBeAdmitted = !config.isAlone() && !marker.hasLog();
         if (!mustBeAdmitted) {
@@ -131,6 +140,14 @@ public final class RatisMetadataLog implements MetadataLog {
             admission = asking;
             asking.start();
         }
+    }
+
+    private Parameters parameters() throws IOException {
+        Parameters parameters = ChangeOver.parameters(config);
+        // A quorum of one loads none of gRPC's classes.
+        return config.isAlone()
+                ? parameters
+                : new SenderFilter(clusterCheck::admits).addTo(parameters);
     }
 
     /**
@@ -160,6 +177,7 @@ public final class RatisMetadataLog implements MetadataLog {
                 "{}: it was moved to {}, and this controller joins again and gets everything from the others",
                 damage.what(),
                 marker.putLogAside());
+        clusterId.load(false);
         open(marker);
     }
 

@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.ratis.io.CorruptedFileException;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -48,6 +49,7 @@ final class RatisStateMachine extends BaseStateMachine {
 
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private final AppliedState state;
+    private final Supplier<String> clusterId;
     private final Consumer<Boolean> onLeadership;
     private final Consumer<RaftPeerId> onLeaderChanged;
     private final Consumer<Throwable> onBroken;
@@ -60,11 +62,13 @@ final class RatisStateMachine extends BaseStateMachine {
      */
     RatisStateMachine(
             AppliedState state,
+            Supplier<String> clusterId,
             Consumer<Boolean> onLeadership,
             Consumer<RaftPeerId> onLeaderChanged,
             Consumer<Throwable> onBroken,
             Consumer<Throwable> onLogFailed) {
         this.state = state;
+        this.clusterId = clusterId;
         this.onLeadership = onLeadership;
         this.onLeaderChanged = onLeaderChanged;
         this.onBroken = onBroken;
@@ -117,6 +121,12 @@ final class RatisStateMachine extends BaseStateMachine {
             onBroken.accept(broken);
             throw broken;
         }
+    }
+
+    /** The only query is {@link PeerProbe#clusterId}. */
+    @Override
+    public CompletableFuture<Message> queryStale(Message request, long minIndex) {
+        return CompletableFuture.completedFuture(Message.valueOf(clusterId.get()));
     }
 
     @Override
@@ -175,7 +185,8 @@ final class RatisStateMachine extends BaseStateMachine {
         state.replace(image);
     }
 
-    private static void write(Path path, byte[] bytes) throws IOException {
+    /** Replaces the file atomically and durably. */
+    static void write(Path path, byte[] bytes) throws IOException {
         Path beside = path.resolveSibling(path.getFileName() + ".new");
         try (var channel =
                 FileChannel.open(

@@ -44,6 +44,9 @@ final class ThreeControllers implements AutoCloseable {
     private final List<Throwable> broken = new CopyOnWriteArrayList<>();
     private @Nullable QuorumKeys keys;
 
+    /** The seed of each start, so that two clusters get different ids. */
+    private int starts;
+
     ThreeControllers(Path directory, long snapshotEntries) throws IOException {
         this(directory, snapshotEntries, 5_000);
     }
@@ -79,7 +82,7 @@ final class ThreeControllers implements AutoCloseable {
                                 auditMs,
                                 keys),
                         Clock.system(),
-                        id,
+                        ++starts,
                         broken::add);
         log.start();
         running.put(id, log);
@@ -131,6 +134,11 @@ final class ThreeControllers implements AutoCloseable {
 
     RatisMetadataLog log(int id) {
         return running.get(id);
+    }
+
+    /** Why controllers have asked to be stopped; a test that expects a reason removes it. */
+    List<Throwable> broken() {
+        return broken;
     }
 
     boolean hasLeader() {

@@ -1,0 +1,66 @@
+package io.taffrail.controller.quorum;
+
+import io.taffrail.kernel.metadata.MetadataEntry;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file {@code cluster-id}, which names the cluster of the log beside it. The log itself reveals
+ * that only when Ratis runs, and by then it votes.
+ */
+final class ClusterIdFile implements MetadataLog.Listener {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterIdFile.class);
+
+    /** The level of the rules from which controllers store and compare the id. */
+    private static final short LEVEL = 6;
+
+    private final Path file;
+    private volatile String id = "";
+
+    ClusterIdFile(Path directory) {
+        this.file = directory.resolve("cluster-id");
+    }
+
+    /** Empty until this controller has applied a log at the required level. Any thread. */
+    String id() {
+        return id;
+    }
+
+    /** A file without a log is removed: that controller may join any cluster. */
+    void load(boolean hasLog) throws IOException {
+        if (hasLog && Files.exists(file)) {
+            id = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
+        } else {
+            id = "";
+            Files.deleteIfExists(file);
+        }
+    }
+
+    @Override
+    public void onApplied(MetadataEntry entry, MetadataImage before, MetadataImage after) {
+        onSnapshot(after);
+    }
+
+    @Override
+    public void onSnapshot(MetadataImage image) {
+        if (image.clusterId().equals(id) || image.featureLevel(RulesLevels.FEATURE) < LEVEL) {
+            return;
+        }
+        id = image.clusterId();
+        try {
+            RatisStateMachine.write(file, (id + "\n").getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            LOG.warn("cannot write {}; the next start retries: {}", file, e.toString());
+        }
+    }
+
+    @Override
+    public void onLeadership(boolean isLeader) {}
+}
