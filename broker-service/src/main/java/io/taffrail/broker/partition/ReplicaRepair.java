@@ -151,16 +151,21 @@ final class ReplicaRepair {
                         }));
     }
 
-    /** Nothing fits where the damage is; in a compacted log whole segments can be replaced. */
+    /** Nothing fits where the damage is: the log is compacted, or the segment is too short. */
     private void rewrite(Inspection at) {
         Compactions compactions = compactionsOfThisEpoch();
-        RewritePlan plan =
-                compactions == null || peers().isEmpty() ? null : compactions.planRewrite(at);
+        RewritePlan plan;
+        try {
+            plan = compactions == null || peers().isEmpty() ? null : compactions.planRewrite(at);
+        } catch (IOException e) {
+            giveUp("cannot be read: " + e.getMessage());
+            return;
+        }
         if (plan == null) {
             giveUp("no other replica that answers has offset " + at.offset() + " whole");
         } else if (!assigned.get().isr().contains(ports.localId())) {
             // It could take a value whose tombstone its leader has dropped and will never send.
-            giveUp("a compacted log is repaired when the replica is in sync again");
+            giveUp("whole segments are repaired when the replica is in sync again");
         } else {
             new SegmentRecovery(
                             loop,

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Broker 1 starts again with a log of 200 records, of which some have rotted meanwhile. */
 class ReplicaRepairTest {
@@ -295,6 +297,33 @@ class ReplicaRepairTest {
         repair.onUnreadable(damageAt(0));
 
         assertThat(readAll(log)).isEqualTo(written);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 0, 5, 70})
+    void aSegmentThatWasRemovedOrTruncatedIsCopiedFromAnotherReplica(int bytesOfThirdBatch)
+            throws IOException {
+        if (bytesOfThirdBatch < 0) {
+            Files.delete(segment(1, 1));
+        } else {
+            try (var opened = new RandomAccessFile(segment(1, 1).toFile(), "rw")) {
+                opened.setLength(2L * TestLog.batch(1).remaining() + bytesOfThirdBatch);
+            }
+        }
+        ReplicaRepair repair = startAgain();
+        var met = new ArrayList<String>();
+
+        byte[] read =
+                readAll(
+                        log,
+                        damage -> {
+                            met.add(damage.getMessage());
+                            assertThat(met).as("times it was met").hasSizeLessThan(3);
+                            repair.onUnreadable(damage);
+                            published.publish(log.view(), new Role.Follower(2, 0), RECORDS, false);
+                        });
+
+        assertThat(read).isEqualTo(written);
     }
 
     private DamagedLogException damageAt(long offset) {

@@ -9,7 +9,6 @@ import io.taffrail.protocol.records.KeyHash;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +24,7 @@ public final class KeptRecords implements AutoCloseable {
 
     private final KeyOffsets keys;
     private final long readUpToOffset;
-    private final Map<Long, Long> lastOffsets;
+    private final RetryableBatches retryable;
     private final Tombstones tombstones;
     private final Target target;
     private final BatchSieve sieve = new BatchSieve(RECORD_BYTES_MAX, DECOMPRESSED_BYTES_MAX);
@@ -60,17 +59,17 @@ public final class KeptRecords implements AutoCloseable {
 
     /**
      * @param keys of the log up to {@code readUpToOffset}
-     * @param lastOffsets where the last batch of each producer ends that may still go on
+     * @param retryable the batches whose headers stay
      */
     public KeptRecords(
             KeyOffsets keys,
             long readUpToOffset,
-            Map<Long, Long> lastOffsets,
+            RetryableBatches retryable,
             Tombstones tombstones,
             Target target) {
         this.keys = keys;
         this.readUpToOffset = readUpToOffset;
-        this.lastOffsets = lastOffsets;
+        this.retryable = retryable;
         this.tombstones = tombstones;
         this.target = target;
     }
@@ -143,8 +142,7 @@ public final class KeptRecords implements AutoCloseable {
     }
 
     private boolean isLastOfProducer() {
-        Long last = header.hasProducerId() ? lastOffsets.get(header.producerId()) : null;
-        return last != null && last == header.lastOffset();
+        return retryable.contain(header);
     }
 
     private void sieve(ByteBuffer buffer, int position) throws IOException, CorruptBatchException {

@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,8 +47,7 @@ public final class LogCompaction implements AutoCloseable {
      * @param segments all that are closed and durable, up to the end of the dirty part
      * @param closed the same, as far as the rules care
      * @param aborted tells which batches go, whatever keys they have
-     * @param lastOffsets where the last batch of each producer ends, as far as that is remembered;
-     *     the batches of the dirty part tell the rest
+     * @param retryable the batches whose headers stay
      * @param isCancelled whether the log or its settings have changed so that the plan is void
      */
     public record Plan(
@@ -60,7 +58,7 @@ public final class LogCompaction implements AutoCloseable {
             List<ClosedSegment> closed,
             AbortedBatches aborted,
             DirtyPart dirty,
-            Map<Long, Long> lastOffsets,
+            RetryableBatches retryable,
             Tombstones tombstones,
             LogConfig config,
             BooleanSupplier isCancelled) {}
@@ -180,9 +178,7 @@ public final class LogCompaction implements AutoCloseable {
         if (header.isControl()) {
             return true;
         }
-        plan.lastOffsets()
-                .computeIfPresent(
-                        header.producerId(), (_, last) -> Math.max(last, header.lastOffset()));
+        plan.retryable().note(header);
         if (header.recordCount() == 0 || plan.aborted().contain(header)) {
             return true;
         }
@@ -212,9 +208,7 @@ public final class LogCompaction implements AutoCloseable {
         groups =
                 SegmentGroups.of(
                         plan.closed().subList(0, count), plan.config().segmentBytes(), OFFSETS_MAX);
-        kept =
-                new KeptRecords(
-                        keys, cleanOffset, plan.lastOffsets(), plan.tombstones(), this::give);
+        kept = new KeptRecords(keys, cleanOffset, plan.retryable(), plan.tombstones(), this::give);
     }
 
     private void give(ByteBuffer batch) throws IOException {

@@ -7,7 +7,7 @@ import io.taffrail.broker.storage.compact.DirtyPart;
 import io.taffrail.broker.storage.compact.KeptRecords.Tombstones;
 import io.taffrail.broker.storage.compact.LogCompaction;
 import io.taffrail.broker.storage.compact.LogCompaction.Ready;
-import io.taffrail.broker.storage.producer.ProducerEntry;
+import io.taffrail.broker.storage.compact.RetryableBatches;
 import io.taffrail.broker.storage.read.AbortedBatches;
 import io.taffrail.broker.storage.read.Compacted;
 import io.taffrail.broker.storage.segment.RetiredSegments;
@@ -17,9 +17,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -110,14 +108,7 @@ public final class Compactions {
             throws IOException {
         List<ClosedSegment> closed = closed();
         closed.removeIf(each -> each.baseOffset() >= dirty.toOffset());
-        // What comes behind the dirty part may yet be lost, and a producer go on from before it.
-        Map<Long, Long> lastOffsets = new HashMap<>();
-        for (ProducerEntry producer : state.producers.entries()) {
-            // An epoch that a marker has begun needs no sequence from before.
-            if (producer.batchCount() > 0) {
-                lastOffsets.put(producer.producerId(), producer.lastOffsetBefore(dirty.toOffset()));
-            }
-        }
+
         var tombstones =
                 new Tombstones(nowMs, state.config.compaction().tombstoneMs(), mayDropTombstones);
         return new LogCompaction(
@@ -129,7 +120,7 @@ public final class Compactions {
                         closed,
                         new AbortedBatches(state.view()),
                         dirty,
-                        lastOffsets,
+                        new RetryableBatches(state.producers.entries(), dirty.toOffset()),
                         tombstones,
                         state.config,
                         cancellation()),
@@ -164,10 +155,10 @@ public final class Compactions {
     /**
      * Begins to plan a repair that replaces whole segments, and cancels a running compaction.
      *
-     * @return null where the log is not compacted
+     * @return null where the log is not compacted and the damaged batch can be replaced in place
      */
-    public @Nullable RewritePlan planRewrite(Inspection damage) {
-        if (!state.mayBeCompacted()) {
+    public @Nullable RewritePlan planRewrite(Inspection damage) throws IOException {
+        if (!state.mayBeCompacted() && !new SegmentRepair(state).endsEarly(damage)) {
             return null;
         }
         state.generation.incrementAndGet();

@@ -40,6 +40,13 @@ public final class RewritePlan {
         this.damage = damage;
         this.isCancelled = isCancelled;
         this.segments = new ArrayList<>(state.segments);
+        if (!state.mayBeCompacted()) {
+            segments.removeIf(each ->
+                    each.baseOffset()
+                            > Math.max(
+                                    damage.segmentBaseOffset(),
+                                    state.segments.getFirst().baseOffset()));
+        }
     }
 
     /**
@@ -87,7 +94,9 @@ public final class RewritePlan {
         if (count == 0 || count > closed.size()) {
             return List.of();
         }
-        boolean isClean = closed.get(count - 1).endOffset() <= state.compacted.cleanOffset();
+        boolean isClean =
+                !state.mayBeCompacted()
+                        || closed.get(count - 1).endOffset() <= state.compacted.cleanOffset();
         fromOffset = isClean ? damage.offset() : 0;
         var parts = new ArrayList<Inspection>();
         for (ClosedSegment each : closed.subList(0, count)) {

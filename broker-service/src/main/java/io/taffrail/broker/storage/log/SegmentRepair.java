@@ -42,7 +42,28 @@ final class SegmentRepair {
                 return at.found(proof.position(), proof.offset(), Finding.MORE);
             }
         }
-        return at.found(proof.position(), proof.offset(), Finding.END);
+        // Segments that were removed or truncated by hand leave no damaged byte behind.
+        long wantedEnd = Math.min(upToOffset, endOffsetOf(segment));
+        boolean isShort = proof.offset() < wantedEnd && state.logStartOffset < wantedEnd;
+        return at.found(proof.position(), proof.offset(), isShort ? Finding.DAMAGE : Finding.END);
+    }
+
+    private long endOffsetOf(Segment segment) {
+        int after = state.segments.indexOf(segment) + 1;
+        return after == state.segments.size()
+                ? state.endOffset
+                : state.segments.get(after).baseOffset();
+    }
+
+    /** Whether the segment ends before the damaged batch does, so that no copy of it fits. */
+    boolean endsEarly(Inspection at) throws IOException {
+        Segment segment = find(at);
+        if (segment == null) {
+            return false;
+        }
+        ByteBuffer bytes = ByteBuffer.allocate(BatchHeader.SIZE_BYTES);
+        return segment.file().read(bytes, at.position()) < BatchHeader.SIZE_BYTES
+                || at.position() + header.wrap(bytes, 0).sizeInBytes() > segment.sizeBytes();
     }
 
     private @Nullable Segment find(Inspection at) {
@@ -97,11 +118,7 @@ final class SegmentRepair {
             segment.file().read(next, position);
             return new BatchHeader().wrap(next, 0).baseOffset() == offset;
         }
-        int after = state.segments.indexOf(segment) + 1;
-        return offset
-                == (after == state.segments.size()
-                        ? state.endOffset
-                        : state.segments.get(after).baseOffset());
+        return offset == endOffsetOf(segment);
     }
 
     /** Makes the repaired batches durable at once: no client waits for that. */

@@ -30,7 +30,7 @@ public record ProducerEntry(
         int unbroken) {
 
     static final int NO_COORDINATOR = -1;
-    static final int BATCHES_MAX = 5;
+    public static final int BATCHES_MAX = 5;
 
     /** Sequences come round after twice as many. */
     static final int UNBROKEN_MAX = 1 << 30;
@@ -63,15 +63,6 @@ public record ProducerEntry(
     /** The offset of the newest record, or -1. */
     long lastOffset() {
         return batchCount == 0 ? -1 : lastOffsets[batchCount - 1];
-    }
-
-    /** The same among the remembered batches that end before that offset. */
-    public long lastOffsetBefore(long endOffset) {
-        int slot = batchCount - 1;
-        while (slot >= 0 && lastOffsets[slot] >= endOffset) {
-            slot--;
-        }
-        return slot < 0 ? -1 : lastOffsets[slot];
     }
 
     /** The slot of exactly this batch, or -1 when it is not among the remembered ones. */
