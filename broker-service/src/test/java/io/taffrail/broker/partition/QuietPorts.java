@@ -53,6 +53,27 @@ final class QuietPorts {
         return of(localId, store, followings, nodeEpoch, contacts());
     }
 
+    static PartitionPorts of(LogStore store, LongSupplier nodeEpoch, ReplicaReports reports) {
+        PartitionPorts quiet = of(1, store, nodeEpoch);
+        return new PartitionPorts(
+                1,
+                quiet.clock(),
+                store,
+                quiet.proposals(),
+                reports,
+                NOBODY,
+                SILENCE,
+                quiet.pauseDetector(),
+                quiet.contacts(),
+                quiet.isActive(),
+                nodeEpoch,
+                NO_NEWS,
+                quiet.replicaLagMaxMs(),
+                quiet.traffic(),
+                quiet.disk(),
+                quiet.schemas());
+    }
+
     static PartitionPorts of(int localId, LogStore store, PeerRecords peers) {
         return of(localId, store, NOBODY, peers, () -> 1, contacts(), NO_NEWS, TopicSchemas.NONE);
     }

@@ -30,7 +30,7 @@ record DamagedFiles(String what) {
         if (isDamage(failure)) {
             throw new IOException(
                     what
-                            + ", and no other controller to get it from: put a copy of the directory there that is whole",
+                            + ", and no other controller to get it from: restore the newest copy of the directory (docs/RECOVERY.md)",
                     failure);
         }
         if (failure instanceof IOException io) {

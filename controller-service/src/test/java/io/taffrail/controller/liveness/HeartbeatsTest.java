@@ -2,10 +2,12 @@ package io.taffrail.controller.liveness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.BeginShutdown;
 import io.taffrail.controller.command.ControllerCommand.FenceNode;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
 import io.taffrail.controller.liveness.Heartbeats.Heartbeat;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeFenced;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeUnfenced;
@@ -36,6 +38,33 @@ class HeartbeatsTest {
                                     List.of())),
                     EPOCH);
     private final MetadataImage alive = fenced.evolve(new NodeUnfenced(1, EPOCH), 6);
+
+    @Test
+    void aCloneIsRejectedWhileTheOriginalIsConnectedAndTheOriginalOnceItWasReplaced() {
+        var clone =
+                new ControllerCommand.RegisterNode(
+                        1, "", new UUID(0, 2), List.of(), null, List.of(new UUID(3, 3)));
+        heartbeats.begin(alive, 0);
+        assertThat(heartbeats.objection(alive, clone, -1, 10))
+                .as("a restart together with the controller")
+                .isEmpty();
+
+        heartbeats.heard(1, EPOCH, "connection", 100);
+        assertThat(heartbeats.objection(alive, clone, -1, 500).orElseThrow().rejected().reason())
+                .isEqualTo(Rejection.DUPLICATE_BROKER_REGISTRATION);
+        assertThat(heartbeats.objection(alive, clone, -1, 2_100))
+                .as("after a power loss")
+                .isEmpty();
+        heartbeats.closed(alive, 1, "connection");
+        assertThat(heartbeats.objection(alive, clone, -1, 500)).as("after a kill").isEmpty();
+        assertThat(
+                        heartbeats
+                                .objection(alive, clone, EPOCH - 1, 500)
+                                .orElseThrow()
+                                .rejected()
+                                .reason())
+                .isEqualTo(Rejection.STALE_BROKER_EPOCH);
+    }
 
     @Test
     void aNodeThatHasCaughtUpWithItsRegistrationMayServe() {

@@ -72,7 +72,7 @@ class DamagedLogTest {
             assertThatThrownBy(log::start)
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("damaged metadata log in " + metadata)
-                    .hasMessageContaining("put a copy of the directory there that is whole");
+                    .hasMessageContaining("the newest copy of the directory");
         }
 
         assertThat(damaged).hasBinaryContent(before);

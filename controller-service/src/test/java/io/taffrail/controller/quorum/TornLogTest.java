@@ -64,7 +64,7 @@ class TornLogTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(file.toString())
                 .hasMessageContaining("byte 8")
-                .hasMessageContaining("put a copy of the directory there that is whole");
+                .hasMessageContaining("the newest copy of the directory");
     }
 
     @Test

@@ -255,10 +255,6 @@ public final class LogDirectory {
         return strays;
     }
 
-    public long usableBytes() throws IOException {
-        return disk.usableBytes(path);
-    }
-
     /**
      * Opens the log of a partition, which is created when it is not here. On the loop that will own
      * it.
@@ -351,7 +347,7 @@ public final class LogDirectory {
             checkpoints.write();
         } catch (DiskFullException e) {
             // The older checkpoint stands; a start would only read more.
-            return;
+
         } catch (IOException e) {
             fail(e);
             throw e;

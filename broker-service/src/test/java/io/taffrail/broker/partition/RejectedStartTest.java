@@ -1,0 +1,127 @@
+package io.taffrail.broker.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.ProducerIdsAllocated;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Starts that would lose records, or reuse their offsets, need an operator's confirmation. */
+class RejectedStartTest {
+
+    @TempDir Path root;
+
+    private Path data;
+    private RestartedBroker broker;
+
+    @BeforeEach
+    void start() throws IOException {
+        data = root.resolve("data");
+        broker = new RestartedBroker(data);
+        broker.start();
+    }
+
+    private String token() {
+        String[] token = {""};
+        assertThatThrownBy(broker::start)
+                .satisfies(
+                        e -> token[0] = e.getMessage().replaceAll(".*accept-loss=(\\S+).*", "$1"));
+        return token[0];
+    }
+
+    @Test
+    void anEmptyDirectoryDoesNotReplaceTheOnlyEligibleReplica() throws IOException {
+        broker.create("stock", 1, 2);
+        broker.append("stock", 3);
+        broker.stop();
+        Files.move(data, root.resolve("unmounted"));
+
+        assertThatThrownBy(broker::start)
+                .hasMessageContaining("stock-0")
+                .hasMessageContaining("Mount the disk");
+        assertThat(data).isEmptyDirectory();
+        RestartedBroker.replace(data, root.resolve("unmounted"));
+        broker.start();
+        assertThat(broker.end("stock")).isEqualTo(30);
+    }
+
+    @Test
+    void aReplacedMachineRejoinsWhenOthersHaveEverything() throws IOException {
+        broker.create("stock", 1, 2);
+        broker.append("stock", 3);
+        broker.change("stock", now -> now.withLeader(2, List.of(2), List.of()));
+        broker.stop();
+        RestartedBroker.remove(data);
+        broker.start();
+
+        assertThat(broker.end("stock")).isZero();
+    }
+
+    @Test
+    void anAddedDiskIsFormattedAndAnEmptyOneInItsPlaceOnlyOnRequest() throws IOException {
+        Path second = root.resolve("second");
+        broker.stop();
+        broker.paths.add(second);
+        broker.start();
+        broker.stop();
+        RestartedBroker.remove(second);
+
+        broker.start(token());
+        broker.stop();
+        broker.start();
+        assertThat(second.resolve("meta.properties")).exists();
+    }
+
+    @Test
+    void anOlderCopyDoesNotReplaceAnOnlyReplica() throws IOException {
+        broker.create("stock", 1);
+        broker.append("stock", 3);
+        broker.stop();
+        RestartedBroker.copy(data, root.resolve("copy"));
+        broker.start();
+        broker.append("stock", 1);
+        broker.stop();
+        RestartedBroker.replace(data, root.resolve("copy"));
+
+        assertThatThrownBy(broker::start)
+                .hasMessageContaining("older copy")
+                .hasMessageContaining("stock-0");
+        broker.start(token());
+        assertThat(broker.end("stock")).isEqualTo(30);
+    }
+
+    @Test
+    void metadataThatHasGrownSinceItsRestoreIsStillOlderByItsProducerIds() throws IOException {
+        MetadataImage older = broker.image;
+        broker.apply(new ProducerIdsAllocated(1, 0, 1_000));
+        broker.stop();
+        broker.image = older.atIndex(older.appliedIndex() + 50);
+
+        assertThat(token()).startsWith("metadata-");
+    }
+
+    @Test
+    void belowLevelSixTheDirectoryHasNoNewFile() throws IOException {
+        assertThat(data.resolve("broker-checkpoint")).exists();
+        broker.apply(new FeatureLevelChanged(RulesLevels.FEATURE, (short) 5));
+        broker.create("stock", 1);
+        broker.append("stock", 3);
+        broker.stop();
+        assertThat(data.resolve("broker-checkpoint")).doesNotExist();
+
+        broker.start();
+        broker.apply(new FeatureLevelChanged(RulesLevels.FEATURE, (short) 6));
+        broker.stop();
+        broker.start();
+        assertThat(broker.end("stock")).isEqualTo(30);
+    }
+}

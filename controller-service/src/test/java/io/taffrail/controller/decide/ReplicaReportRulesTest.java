@@ -1,0 +1,232 @@
+package io.taffrail.controller.decide;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.taffrail.controller.command.CommandReply.ProducerIds;
+import io.taffrail.controller.command.CommandReply.ReportsApplied;
+import io.taffrail.controller.command.ControllerCommand.AllocateProducerIds;
+import io.taffrail.controller.command.ControllerCommand.CreateTopic;
+import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
+import io.taffrail.controller.command.ControllerCommand.ElectLeaders;
+import io.taffrail.controller.command.ControllerCommand.FenceNode;
+import io.taffrail.controller.command.ControllerCommand.RegisterNode;
+import io.taffrail.controller.command.ControllerCommand.ReportReplicas;
+import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
+import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ImageCodec;
+import io.taffrail.kernel.metadata.LogReport;
+import io.taffrail.kernel.metadata.LogReport.Condition;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.ReplicaReport;
+import io.taffrail.kernel.metadata.Rollback;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class ReplicaReportRulesTest {
+
+    private final Given given = Given.brokers(3);
+
+    /** Broker 3 stops first and broker 1 last; then all start, broker 1 first. */
+    private void restartAll(String... settings) {
+        var configs = new HashMap<String, String>();
+        for (int i = 0; i < settings.length; i += 2) {
+            configs.put(settings[i], settings[i + 1]);
+        }
+        given.when(new CreateTopic("t", -1, -1, List.of(List.of(1, 2, 3)), configs));
+        List.of(3, 2, 1).forEach(this::stop);
+        start(1);
+    }
+
+    private void stop(int broker) {
+        given.when(new FenceNode(broker, given.epoch(broker)));
+    }
+
+    private void start(int broker) {
+        given.when(new UnfenceNode(broker, given.epoch(broker)));
+    }
+
+    private PartitionImage partition() {
+        return given.partition("t", 0);
+    }
+
+    private ReportReplicas reportOf(
+            int broker, Condition condition, int epoch, long end, long committed) {
+        return new ReportReplicas(
+                broker,
+                given.epoch(broker),
+                List.of(
+                        new ReplicaReport(
+                                given.image.topic("t").id(),
+                                0,
+                                partition().partitionEpoch(),
+                                new LogReport(condition, epoch, 0, end, committed))));
+    }
+
+    private void report(int broker, Condition condition, long end, long committed) {
+        given.when(reportOf(broker, condition, 0, end, committed));
+    }
+
+    @Test
+    void anIncompleteLeaderGivesWayToTheEligibleReplica() {
+        restartAll("min.insync.replicas", "2");
+        report(1, Condition.INCOMPLETE, 0, 70);
+        start(3);
+        report(3, Condition.INTACT, 70, 70);
+        assertThat(partition().hasLeader()).isFalse();
+
+        start(2);
+        assertThat(partition().leader()).isEqualTo(2);
+        assertThat(partition().isEligible(1)).isFalse();
+        assertThat(given.image.recovery().reported()).isEmpty();
+    }
+
+    @Test
+    void withoutAnEligibleReplicaTheLongestLogLeadsOnceAllHaveReported() {
+        restartAll();
+        report(1, Condition.INCOMPLETE, 20, 20);
+        start(2);
+        report(2, Condition.INTACT, 40, 40);
+        given.image = ImageCodec.decodeImage(ByteBuffer.wrap(ImageCodec.encode(given.image)));
+        assertThat(partition().hasLeader()).isFalse();
+
+        report(3, Condition.INTACT, 70, 60);
+        assertThat(partition().hasLeader()).as("it is still fenced").isFalse();
+        start(3);
+        assertThat(partition().isr()).containsExactly(3);
+    }
+
+    @Test
+    void whereEveryReplicaLacksCommittedRecordsOnlyAnUncleanElectionHelpsAndTakesTheLongest() {
+        restartAll();
+        report(1, Condition.INCOMPLETE, 0, 70);
+        List.of(2, 3).forEach(this::start);
+        report(2, Condition.INTACT, 40, 40);
+        report(3, Condition.INTACT, 50, 50);
+        assertThat(partition().hasLeader()).isFalse();
+
+        given.when(new ElectLeaders(true, null));
+        assertThat(partition().leader()).isEqualTo(3);
+    }
+
+    @Test
+    void afterACrashOfAllTheLongerOfTheEligibleLogsLeadsWithoutTheStaleOne() {
+        restartAll("min.insync.replicas", "2");
+        report(1, Condition.UNSYNCED, 90, 0);
+        start(2);
+        report(2, Condition.UNSYNCED, 60, 0);
+        assertThat(partition().hasLeader()).as("broker 1 is alive, and reports again").isFalse();
+        report(1, Condition.INTACT, 90, 0);
+
+        assertThat(partition().leader()).isEqualTo(1);
+    }
+
+    @Test
+    void aTopicThatAllowsUncleanElectionsDoesNotWait() {
+        restartAll("unclean.leader.election.enable", "true");
+        report(1, Condition.INCOMPLETE, 0, 70);
+
+        assertThat(partition().leader()).isEqualTo(1);
+    }
+
+    @Test
+    void theNewEpochIsAboveThoseInTheLogs() {
+        given.topic("t", List.of(List.of(1)));
+        given.when(reportOf(1, Condition.INCOMPLETE, 41, 70, 70));
+
+        assertThat(partition().leader()).isEqualTo(1);
+        assertThat(partition().leaderEpoch()).isEqualTo(42);
+    }
+
+    @Test
+    void onlyAnEligibleFollowerDeposesALeader() {
+        restartAll("min.insync.replicas", "2");
+        List.of(2, 3).forEach(this::start);
+        report(3, Condition.AHEAD_OF_LEADER, 0, 0);
+        assertThat(partition().leader()).isEqualTo(1);
+
+        report(2, Condition.AHEAD_OF_LEADER, 0, 0);
+        assertThat(partition().leader()).isEqualTo(2);
+        assertThat(partition().isEligible(1)).isFalse();
+    }
+
+    @Test
+    void aReplicaOnAFailedDiskStaysEligibleUntilAnotherCanLead() {
+        restartAll("min.insync.replicas", "2");
+        report(1, Condition.UNAVAILABLE, 0, 0);
+        assertThat(partition().isEligible(1)).isTrue();
+
+        start(2);
+        report(1, Condition.UNAVAILABLE, 0, 0);
+        assertThat(partition().leader()).isEqualTo(2);
+    }
+
+    @Test
+    void aDelayedReportIsRejected() {
+        given.topic("t", List.of(List.of(1, 2, 3)));
+        ReportReplicas delayed = reportOf(2, Condition.INCOMPLETE, 0, 0, 0);
+        given.when(delayed);
+        given.propose("t", 1, 2, 3);
+
+        assertThat(given.when(delayed))
+                .isEqualTo(new ReportsApplied(List.of(ReplicaReport.REJECTED)));
+        assertThat(partition().isr()).contains(2);
+    }
+
+    @Test
+    void reportsAndTheirSnapshotEventsNeedLevelSix() {
+        given.topic("t", List.of(List.of(1, 2, 3))).topic("gone", List.of(List.of(1)));
+        UUID gone = given.image.topic("gone").id();
+        given.when(new DeleteTopic(gone));
+        assertThat(
+                        ImageCodec.decodeImage(ByteBuffer.wrap(ImageCodec.encode(given.image)))
+                                .recovery()
+                                .wasDeleted(gone, "gone"))
+                .isTrue();
+        given.when(new UpdateFeature(FeatureRules.RULES, (short) 5, true));
+
+        assertThat(given.refusal(reportOf(2, Condition.INCOMPLETE, 0, 0, 0)))
+                .isEqualTo(Rejection.UNSUPPORTED_VERSION);
+        assertThat(
+                        ImageCodec.decodeImage(ByteBuffer.wrap(ImageCodec.encode(given.image)))
+                                .recovery()
+                                .wasDeleted(gone, "gone"))
+                .isFalse();
+        assertThat(given.when(new AllocateProducerIds(1, given.epoch(1))))
+                .isEqualTo(new ProducerIds(0, 1_000));
+    }
+
+    @Test
+    void restoredMetadataIsRecognizedAndRepeatsNoProducerId() {
+        MetadataImage copy = given.image;
+        var first = (ProducerIds) given.when(new AllocateProducerIds(1, given.epoch(1)));
+        MetadataImage allocated = given.image;
+        given.topic("t", List.of(List.of(1)));
+        MetadataImage known = given.image;
+        assertThat(Rollback.between(copy, known)).isNull();
+        assertThat(Rollback.between(known, allocated.atIndex(known.appliedIndex() + 9)))
+                .isEqualTo("topic t");
+        given.image = copy;
+
+        var second = (ProducerIds) given.when(new AllocateProducerIds(1, given.epoch(1)));
+        assertThat(second.first()).isGreaterThanOrEqualTo(first.first() + first.count());
+    }
+
+    @Test
+    void aBrokerThatKeepsOneDiskStaysEligible() {
+        RegisterNode one = Given.registration(1, 50, null);
+        var two = List.of(one.logDirectories().getFirst(), new UUID(9, 9));
+        given.when(new RegisterNode(1, "", new UUID(1, 1), one.endpoints(), null, two));
+        start(1);
+        restartAll();
+        stop(1);
+        given.when(one);
+        start(1);
+
+        assertThat(partition().leader()).isEqualTo(1);
+    }
+}
