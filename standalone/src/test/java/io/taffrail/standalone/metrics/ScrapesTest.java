@@ -200,7 +200,7 @@ class ScrapesTest {
         double before = scrapes();
         await().atMost(PATIENCE).until(() -> scrapes() > before + 20);
         assertThat(prometheus.query("kafka_log_log_logendoffset{topic=\"untouched\"}")).isEmpty();
-        assertThat(value("sum(kafka_log_log_size{topic=\"untouched\"})")).isZero();
+        assertThat(value("kafka_log_log_size{topic=\"untouched\"}")).isZero();
     }
 
     /** Each scrape of a gateway is itself an HTTP request. */
