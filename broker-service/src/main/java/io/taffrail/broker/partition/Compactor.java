@@ -2,6 +2,7 @@ package io.taffrail.broker.partition;
 
 import io.taffrail.broker.partition.PartitionCompaction.Due;
 import io.taffrail.broker.replication.ByteRate;
+import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.compact.CompactorActivity;
 import io.taffrail.broker.storage.compact.LogCompaction;
 import io.taffrail.broker.storage.compact.LogCompaction.Next;
@@ -179,7 +180,9 @@ public final class Compactor implements AutoCloseable {
                 record.ended(compaction, (clock.nanoTime() - beganNs) / 1_000_000);
             }
         } catch (IOException | RuntimeException e) {
-            untilMs = clock.nowMs() + RETRY_FAILED_MS;
+            // A repair begins now, and may bring back values that are to be compacted again.
+            boolean isDamage = e instanceof DamagedLogException;
+            untilMs = clock.nowMs() + (isDamage ? settings.backoffMs() : RETRY_FAILED_MS);
             record.failed();
             partition.failed(e);
         } finally {
