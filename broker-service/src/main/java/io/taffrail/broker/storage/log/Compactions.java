@@ -9,6 +9,7 @@ import io.taffrail.broker.storage.compact.LogCompaction;
 import io.taffrail.broker.storage.compact.LogCompaction.Ready;
 import io.taffrail.broker.storage.compact.RetryableBatches;
 import io.taffrail.broker.storage.read.AbortedBatches;
+import io.taffrail.broker.storage.read.AbortedCheck;
 import io.taffrail.broker.storage.read.Compacted;
 import io.taffrail.broker.storage.segment.RetiredSegments;
 import io.taffrail.broker.storage.segment.Segment;
@@ -205,6 +206,9 @@ public final class Compactions {
         publish.run();
         journal.lowerCleanOffset(cleanOffset);
         journal.forgetLog();
+        // The new segments have no index of aborted transactions, and records that stay may need
+        // one.
+        state.abortedCheck = new AbortedCheck(state.endOffset);
         var ordered = new ArrayList<>(complete);
         ordered.sort(
                 Comparator.comparing(

@@ -112,6 +112,22 @@ class IndexRebuildTest {
     }
 
     @Test
+    void aRepairedSegmentKeepsItsAborts() throws IOException {
+        Compactions compactions = at.open(true).compactions();
+        assertThat(CommittedRecords.from(at.log.view(), 0, 300)).isEqualTo(committed);
+        var beyondTheFile = new Inspection(0, 1 << 20, 0, Inspection.Finding.DAMAGE);
+        RewritePlan plan = compactions.planRewrite(beyondTheFile);
+        assertThat(plan.search(1_000)).isTrue();
+        SegmentRewrite rewrite = compactions.rewrite(compactions.toRewrite(plan).getFirst());
+        rewrite.add(KeyedLogs.fetch(at.log, 0));
+        rewrite.finish();
+
+        assertThat(compactions.place(plan, List.of(rewrite), NOW_MS)).isTrue();
+
+        assertThat(CommittedRecords.from(at.log.view(), 0, 300)).isEqualTo(committed);
+    }
+
+    @Test
     void compactionRemovesAbortedRecordsWithoutTheirIndex() throws IOException {
         for (String name : abortedIndexes().keySet()) {
             Files.delete(at.file(name));
