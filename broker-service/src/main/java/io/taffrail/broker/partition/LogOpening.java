@@ -109,7 +109,10 @@ final class LogOpening {
             LOG.error("cannot open the log of {}", id, e);
         }
         return new Rejected(
-                Rejection.KAFKA_STORAGE_ERROR, "the log of " + id + " cannot be opened: " + why);
+                e instanceof LogInDoubtException
+                        ? Rejection.NOT_LEADER_OR_FOLLOWER
+                        : Rejection.KAFKA_STORAGE_ERROR,
+                "the log of " + id + " cannot be opened: " + why);
     }
 
     /** The partition ends here; its log is not opened again. */

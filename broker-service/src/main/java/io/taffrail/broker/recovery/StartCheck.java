@@ -83,6 +83,9 @@ public final class StartCheck {
     private void read(Disk disk, Path path) {
         try {
             disk.createDirectories(path);
+            // On a failed disk every file seems to be missing, and only a listing reports the
+            // error.
+            var unused = disk.list(path);
             DirectoryIdentity identity = DirectoryIdentity.read(disk, path);
             if (identity == null) {
                 unformatted.add(path);
