@@ -36,7 +36,7 @@ sealed interface ProducerSuccession {
         }
         return known.producerEpoch() >= Transaction.EPOCH_MAX
                 ? newProducer(begin, known.producerId(), nowMs)
-                : new Taken(known.taken(begin.timeoutMs(), nowMs));
+                : new Taken(known.taken(begin.timeoutMs(), expected != null, nowMs));
     }
 
     private static ProducerSuccession newProducer(Begin begin, long previousId, long nowMs) {

@@ -61,15 +61,20 @@ public record Transaction(
                 false);
     }
 
-    /** The next producer of the id, which fences the one before. */
-    Transaction taken(int newTimeoutMs, long nowMs) {
+    /**
+     * The next epoch, which fences the one before.
+     *
+     * @param isSameProducer whether the holder of that epoch asked. Only it may repeat the request:
+     *     a replaced producer would get its successor's epoch
+     */
+    Transaction taken(int newTimeoutMs, boolean isSameProducer, long nowMs) {
         return new Transaction(
                 transactionalId,
                 producerId,
                 (short) (producerEpoch + 1),
                 previousProducerId,
                 NONE,
-                producerEpoch,
+                isSameProducer ? producerEpoch : NONE,
                 newTimeoutMs,
                 TransactionStatus.EMPTY,
                 Set.of(),

@@ -38,6 +38,9 @@ class TransactionMachineTest {
 
         assertThat(first).isEqualTo(new ProducerIdentity(70, (short) 0));
         assertThat(second).isEqualTo(new ProducerIdentity(70, (short) 1));
+        assertThat(ask(new Begin(ID, TIMEOUT_MS, first, null)).refusal())
+                .as("its recovery does not get the successor's epoch")
+                .isEqualTo(Rejection.PRODUCER_FENCED);
         assertThat(add(first, ORDERS).refusal()).isEqualTo(Rejection.PRODUCER_FENCED);
         assertThat(add(second, ORDERS).value()).isEqualTo(Done.DONE);
     }
