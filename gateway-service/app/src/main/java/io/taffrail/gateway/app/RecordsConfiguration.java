@@ -87,7 +87,7 @@ class RecordsConfiguration {
                         writer,
                         admin,
                         schemas.known(),
-                        topics::schemaNeeds,
+                        topics,
                         config.producer(),
                         time.clock(),
                         time.timers(),

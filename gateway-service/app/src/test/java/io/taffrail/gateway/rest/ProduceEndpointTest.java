@@ -106,6 +106,25 @@ class ProduceEndpointTest {
     }
 
     @Test
+    void anInvalidRecordIsRejectedBeforeItJoinsABatchAndBeforeA202() throws Exception {
+        gateway.cluster().addTopic("shared", 1);
+        String microseconds = "1700000000000000";
+
+        var waited = http.post("/topics/shared/records", "x", "Kafka-Timestamp", microseconds);
+        var async =
+                http.post(
+                        "/topics/shared/records",
+                        "x",
+                        "Kafka-Timestamp",
+                        microseconds,
+                        "Prefer",
+                        "respond-async");
+
+        assertThat(List.of(waited.statusCode(), async.statusCode())).containsOnly(422);
+        assertThat(http.post("/topics/shared/records", "y").body()).contains("\"offset\":0");
+    }
+
+    @Test
     void aTombstoneIsAKeyWithoutAValue() throws Exception {
         gateway.cluster().addTopic("tombs", 1);
         var byDelete = http.send("DELETE", "/topics/tombs/records?key=k1", BodyPublishers.noBody());

@@ -17,7 +17,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +35,7 @@ public final class BatchingProducer {
     private final Loop timers;
     private final RandomGenerator random;
     private final RecordForms forms;
+    private final TopicDirectory topics;
 
     private final ConcurrentHashMap<LaneKey, PartitionLane> lanes = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, StickyPartition> sticky = new ConcurrentHashMap<>();
@@ -44,18 +44,19 @@ public final class BatchingProducer {
 
     /**
      * @param schemas that records are written with
-     * @param needs which of them a topic asks for by its settings
+     * @param topics what each topic requires of its records
      */
     public BatchingProducer(
             PartitionWriter writer,
             ClusterAdmin admin,
             KnownSchemas schemas,
-            Function<String, SchemaNeeds> needs,
+            TopicDirectory topics,
             ProducerLimits limits,
             Clock clock,
             Loop timers,
             RandomGenerator random) {
-        this.forms = new RecordForms(schemas, needs);
+        this.forms = new RecordForms(schemas, topics::schemaNeeds);
+        this.topics = topics;
         this.writer = writer;
         this.producerIds = new ProducerIds(admin::newProducerId);
         this.limits = limits;
@@ -225,6 +226,12 @@ public final class BatchingProducer {
                 sink.refused(tag, 1, objection);
                 return null;
             }
+        }
+        // The broker would reject the whole batch, with the records of other senders.
+        Rejected invalid = topics.objection(topic.name(), record, clock.nowMs());
+        if (invalid != null) {
+            sink.refused(tag, 1, invalid);
+            return null;
         }
         int weight = record.weightBytes();
         int partition = partitionOf(topic, record, weight);

@@ -117,6 +117,7 @@ public final class ConditionalProducer {
                         return Answer.of(new AppendOutcome.Appended(-1, -1));
                     }
                     case FAIL -> {
+                        isUncertain |= !Retries.precedesAppend(rejected.reason());
                         return answer;
                     }
                 }

@@ -149,7 +149,7 @@ final class PartitionLane {
             }
             case ALREADY_WRITTEN -> succeed(batch, bytes, -1, -1);
             case FAIL -> {
-                if (batch.attempts > 1) {
+                if (batch.attempts > 1 || !Retries.precedesAppend(rejected.reason())) {
                     abandonIdentity();
                 }
                 finish(batch, () -> batch.refused(rejected));

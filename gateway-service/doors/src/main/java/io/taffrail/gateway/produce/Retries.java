@@ -47,6 +47,23 @@ final class Retries {
         };
     }
 
+    /**
+     * Whether the broker rejects for that reason before it appends, so that the sequences are
+     * unused.
+     */
+    static boolean precedesAppend(Rejection reason) {
+        return switch (reason) {
+            case INVALID_RECORD,
+                    INVALID_TIMESTAMP,
+                    CORRUPT_MESSAGE,
+                    MESSAGE_TOO_LARGE,
+                    RECORD_LIST_TOO_LARGE,
+                    TOPIC_AUTHORIZATION_FAILED ->
+                    true;
+            default -> false;
+        };
+    }
+
     static int backoffMs(int attempt) {
         return Math.min(BACKOFF_MS_MAX, BACKOFF_MS_MIN << Math.min(attempt, 10));
     }
