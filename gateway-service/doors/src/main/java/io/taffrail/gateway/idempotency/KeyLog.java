@@ -29,6 +29,12 @@ final class KeyLog {
     private static final int FETCH_BYTES = 1 << 20;
     private static final int ENTRY_FETCH_BYTES = 1024;
     private static final int WAIT_MS = 100;
+
+    /**
+     * The entry exists, so this is spent only while its leader opens the log or was just elected.
+     */
+    private static final int ENTRY_WAIT_MS = 2_000;
+
     private static final long RETRY_MS = 50;
     private static final int RECORD_BYTES_MAX = 64 << 20;
     private static final long BATCH_BYTES_MAX = 256L << 20;
@@ -138,9 +144,18 @@ final class KeyLog {
 
     /** The committed entry at that offset; none when the log has it no more. */
     CompletableFuture<Answer<Optional<KeyEntry>>> entry(KeyHash key, long offset) {
-        return reader.fetch(partition, offset, ENTRY_FETCH_BYTES, 0)
+        return reader.fetch(partition, offset, ENTRY_FETCH_BYTES, ENTRY_WAIT_MS)
                 .thenApply(answer ->
                         switch (answer) {
+                            // Only an offset before the log's start has expired.
+                            case Answer.Given<Fetched>(Fetched fetched)
+                                    when !fetched.batches().hasRemaining()
+                                            && !fetched.isEmptyFrom(offset) ->
+                                    Answer.refused(
+                                            Rejection.OFFSET_NOT_AVAILABLE,
+                                            "the leader of "
+                                                    + partition
+                                                    + " does not serve this key yet: retry");
                             case Answer.Given<Fetched>(Fetched fetched) ->
                                     Answer.of(
                                             Optional.ofNullable(

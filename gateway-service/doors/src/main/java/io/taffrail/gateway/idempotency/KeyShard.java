@@ -96,7 +96,7 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
         long offset = table.offset(keyed.key());
         if (offset != KeyIndex.NONE) {
             repeat(keyed, offset, answer);
-        } else if (table.hasRoom()) {
+        } else if (table.reserve(underWay.size() + 1)) {
             begin(keyed, answer);
         } else {
             makeRoomFor(keyed, answer);
@@ -108,7 +108,7 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
                 ports.clock().nowMs() - ALWAYS_KEPT_MS,
                 kept -> {
                     table.forgetOldest(kept);
-                    if (table.hasRoom()) {
+                    if (table.reserve(underWay.size() + 1)) {
                         submit(keyed, answer);
                     } else {
                         answer.complete(Answer.refused(Refusals.full(memory)));
@@ -169,7 +169,7 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
 
     /** Keys whose time is over are forgotten; the log deletes their entries by itself. */
     void expire() {
-        log.firstSince(ports.clock().nowMs() - retentionMs.getAsLong(), table::removeBefore);
+        log.firstSince(sinceMs(), table::removeBefore);
     }
 
     /** Older keys count no more; a topic that keeps all has no limit, which is -1. */

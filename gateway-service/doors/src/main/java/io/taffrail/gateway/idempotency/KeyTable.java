@@ -29,6 +29,17 @@ final class KeyTable {
         return !index.isFull() || memory.has(index.grownBytes());
     }
 
+    /** Makes room for that many more keys, if the limit allows it. */
+    boolean reserve(int keys) {
+        while (!index.hasRoomFor(keys)) {
+            if (!memory.has(index.grownBytes())) {
+                return false;
+            }
+            change(index::grow);
+        }
+        return true;
+    }
+
     /** What is committed counts, also above the bound. */
     void put(KeyHash key, long offset) {
         oldest = Math.min(oldest, offset);

@@ -28,6 +28,8 @@ final class OneRecord {
     private static final int FETCH_BYTES = 1024;
 
     private static final int HEAP_PER_FETCHED_BYTE = 4;
+    private static final int OPEN_WAIT_MS_MIN = 50;
+    private static final int OPEN_WAIT_MS_MAX = 4_000;
 
     private final PartitionReader reader;
     private final KnownSchemas schemas;
@@ -75,7 +77,7 @@ final class OneRecord {
             Encoding encoding,
             ReservedMemory heap)
             throws CorruptBatchException {
-        switch (reader.fetch(partition, offset, FETCH_BYTES, 0, isolation).join()) {
+        switch (fetch(partition, offset, isolation)) {
             case Answer.Refused<Fetched>(Rejected rejected) -> {
                 if (rejected.reason() == Rejection.OFFSET_OUT_OF_RANGE) {
                     return null;
@@ -93,6 +95,21 @@ final class OneRecord {
                 return out.toByteArray();
             }
         }
+    }
+
+    /** A broker returns nothing, and no high watermark, while it opens a log. */
+    private Answer<Fetched> fetch(TopicPartition partition, long offset, Isolation isolation) {
+        for (int waitMs = 0; waitMs <= OPEN_WAIT_MS_MAX; waitMs = 2 * waitMs + OPEN_WAIT_MS_MIN) {
+            Answer<Fetched> answer =
+                    reader.fetch(partition, offset, FETCH_BYTES, waitMs, isolation).join();
+            if (!(answer instanceof Answer.Given<Fetched>(Fetched fetched))
+                    || fetched.highWatermark() >= 0) {
+                return answer;
+            }
+        }
+        return Answer.refused(
+                Rejection.OFFSET_NOT_AVAILABLE,
+                "the leader of " + partition + " is still opening its log: retry");
     }
 
     /** Why there is no such record, with the bounds of the log. */

@@ -35,6 +35,10 @@ public final class KeyIndex {
         return size >= slotCount * FILLED_MAX;
     }
 
+    public boolean hasRoomFor(int keys) {
+        return size + keys - 1L < slotCount * FILLED_MAX;
+    }
+
     /** What it takes after {@link #grow}, during which it takes both. */
     public long grownBytes() {
         return (long) grownSlots() * SLOT * Long.BYTES;

@@ -157,6 +157,32 @@ class IdempotentWritesTest {
     }
 
     @Test
+    void withoutARetentionLimitAKeyStays() {
+        gateways.retentionMs = -1;
+        Gateways.Gateway one = gateways.start(FIRST);
+        written(write(one, "a", "x"));
+        long later = gateways.time.nowMs() + 200_000;
+        gateways.time.runUntil(() -> gateways.time.nowMs() >= later);
+
+        assertThat(written(write(one, "a", "x")).isRepeated()).isTrue();
+    }
+
+    @Test
+    void overlappingRequestsDoNotGrowTheTableAboveItsLimit() {
+        gateways.keyBytesMax = IdempotencyTopic.PARTITIONS * 16 * 3 * 8;
+        Gateways.Gateway one = gateways.start(FIRST);
+        written(write(one, "first", "x"));
+        List<CompletableFuture<Answer<Written>>> answers = new ArrayList<>();
+        for (int i = 0; i < 1_000; i++) {
+            answers.add(one.writes.write(key("k" + i, "x"), order("k" + i)));
+        }
+        answers.forEach(gateways::outcome);
+
+        assertThat(gateways.transactions.committed(ORDERS).size())
+                .isBetween(2, IdempotencyTopic.PARTITIONS * 16);
+    }
+
+    @Test
     void aFullTableRefusesNewKeysAndRepeatsTheOldOnes() {
         gateways.keyBytesMax = IdempotencyTopic.PARTITIONS * 16 * 3 * 8;
         Gateways.Gateway one = gateways.start(FIRST);
