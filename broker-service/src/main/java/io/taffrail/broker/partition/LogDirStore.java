@@ -274,6 +274,11 @@ public final class LogDirStore implements LogStore {
         return dirs.directories().stream().flatMap(each -> each.strays().list().stream()).toList();
     }
 
+    /** The size of {@link #strays}, at the cost of one file lookup for each. Any thread. */
+    public int strayCount() {
+        return dirs.directories().stream().mapToInt(each -> each.strays().count()).sum();
+    }
+
     /** Deletes one of {@link #strays}. Any thread. */
     public void removeStray(StrayLog stray) throws IOException {
         directoryOf(stray).strays().remove(stray);

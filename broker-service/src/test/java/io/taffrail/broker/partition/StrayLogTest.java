@@ -128,6 +128,18 @@ class StrayLogTest {
     }
 
     @Test
+    void aLogThatTakesTheNameOfAForeignDirectoryIsNotStray() throws IOException {
+        broker.stop();
+        Files.writeString(Files.createDirectory(data.resolve("dump-0")).resolve("a.txt"), "a");
+        broker.start();
+        broker.create("dump", 1);
+        broker.append("dump", 1);
+
+        assertThat(broker.store.strayCount()).isEqualTo(1);
+        assertThat(broker.store.strays()).singleElement().matches(stray -> !stray.isLog());
+    }
+
+    @Test
     void anOperatorsCopyOfAPartitionOutlivesItsTopic() throws IOException {
         broker.create("visits", 1);
         broker.append("visits", 2);

@@ -79,6 +79,7 @@ public final class LogMoves {
             strays.setAside(
                     partition, null, "it names no topic id, and " + partition + " needs its name");
         }
+        strays.forget(partition);
         checkpoints.beforeCreation(partition);
     }
 

@@ -63,6 +63,25 @@ public final class StrayLogs {
         return strays;
     }
 
+    /** The size of {@link #list}, without reading the directories. */
+    public int count() {
+        names.removeIf(this::isGone);
+        return names.size();
+    }
+
+    private boolean isGone(String name) {
+        try {
+            return !disk.exists(path.resolve(name));
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
+    /** A replica's log takes that name, so it must not be listed, or removed, as a stray log. */
+    void forget(PartitionName partition) {
+        names.remove(partition.directoryName());
+    }
+
     private StrayLog describe(String name) throws IOException {
         Path directory = path.resolve(name);
         long baseOffset = -1;
