@@ -9,6 +9,14 @@ groups:
           summary: "{{ $labels.instance }}: log directory {{ $labels.directory }} has failed"
           description: "Its partitions are no longer served by this broker. Replace the disk and restart the broker: the replicas come back from the others."
 
+      - alert: TaffrailStrayLogs
+        expr: taffrail_stray_logs > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value }} stray logs"
+          description: "They use disk space, and clients cannot read their records. Run taffrail stray list, then adopt or remove them (docs/RECOVERY.md)."
+
       - alert: TaffrailDiskAlmostFull
         expr: taffrail_disk_free_bytes / taffrail_disk_total_bytes < 0.1
         for: 5m

@@ -126,6 +126,20 @@ tests:
           - labels: 'ALERTS{alertname="TaffrailDiskFillsSoon", alertstate="firing", severity="warning", instance="broker-2:8080", directory="/c"}'
             value: 1
 
+  - name: stray logs are reported when they stay
+    interval: 1m
+    input_series:
+      - series: 'taffrail_stray_logs{instance="broker-1:8080"}'
+        values: "2x30"
+      - series: 'taffrail_stray_logs{instance="broker-2:8080"}'
+        values: "0x10 1x20"
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing", alertname="TaffrailStrayLogs"}
+        eval_time: 20m
+        exp_samples:
+          - labels: 'ALERTS{alertname="TaffrailStrayLogs", alertstate="firing", severity="warning", instance="broker-1:8080"}'
+            value: 1
+
   - name: a follower that catches up in time is no reason to wake anybody
     interval: 10s
     input_series:

@@ -26,7 +26,6 @@ import io.taffrail.broker.storage.compact.CompactorActivity;
 import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.storage.directory.GroupCommit;
 import io.taffrail.broker.storage.directory.LogDirectory;
-import io.taffrail.broker.storage.directory.StrayLog;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.NodeAccess;
 import io.taffrail.kernel.metadata.Endpoint;
@@ -346,10 +345,10 @@ public final class BrokerNode implements AutoCloseable {
         return logs == null ? List.of() : logs.disks();
     }
 
-    /** What its log directories hold besides the logs of replicas. Reads the disks. */
-    public List<StrayLog> strays() {
+    /** How many directories its log directories hold besides the logs of replicas. */
+    public int strayCount() {
         LogDirStore logs = store;
-        return logs == null ? List.of() : logs.strays();
+        return logs == null ? 0 : logs.strayCount();
     }
 
     /** The port that the broker listens on, or -1 while it does not. */

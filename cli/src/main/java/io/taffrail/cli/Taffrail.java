@@ -7,6 +7,7 @@ import io.taffrail.cli.command.SignIn;
 import io.taffrail.cli.connector.ConnectorCommand;
 import io.taffrail.cli.doctor.DoctorCommand;
 import io.taffrail.cli.gateway.BrokerCommand;
+import io.taffrail.cli.gateway.StrayCommand;
 import io.taffrail.cli.gateway.TransactionCommand;
 import io.taffrail.cli.registry.SchemaCommand;
 import io.taffrail.cli.secure.SecureCommand;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Option;
             GroupCommand.class,
             ClusterCommand.class,
             BrokerCommand.class,
+            StrayCommand.class,
             TransactionCommand.class,
             SchemaCommand.class,
             ConnectorCommand.class,

@@ -1,6 +1,6 @@
 package io.taffrail.broker.api;
 
-import io.taffrail.broker.partition.LogStore;
+import io.taffrail.broker.partition.LogDirStore;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.replication.ReplicationThrottle;
@@ -48,7 +48,7 @@ public final class BrokerHandlers {
     public static List<ApiHandler> all(
             int nodeId,
             Partitions partitions,
-            LogStore store,
+            LogDirStore store,
             ReplicationThrottle throttle,
             ControllerLink link,
             Function<MetadataImage, EffectiveConfigs> configs,
@@ -75,6 +75,7 @@ public final class BrokerHandlers {
         handlers.add(new InitProducerIdHandler(new ProducerIdBlock(nodeId, link)));
         handlers.add(new DeleteRecordsHandler(partitions, link::image));
         handlers.add(new DescribeLogDirsHandler(store));
+        handlers.add(new StrayLogsHandler(store, partitions));
         handlers.add(new DescribeProducersHandler(partitions));
         handlers.add(new BrokerCountersHandler(partitions, store::directories, clock));
         handlers.add(new BrokerCompactionHandler(partitions, Partition::compaction, compactor));

@@ -26,6 +26,8 @@ final class BrokerSeries {
         logs(to, reading, detail);
         lags(to, reading, detail);
         disks(to, node);
+        to.gauge("taffrail_stray_logs", "Directories that are not the log of a replica")
+                .is(node.strayCount());
     }
 
     private static void traffic(Exposition to, Traffic traffic, Detail detail) {

@@ -62,7 +62,7 @@ public final class BrokerCommand {
         return cells;
     }
 
-    private static String megabytes(long bytes) {
+    static String megabytes(long bytes) {
         return "%.1f MB".formatted(bytes / 1e6);
     }
 

@@ -148,6 +148,7 @@ final class History {
             case ReplicaReported e -> {
                 String topic = Objects.requireNonNull(image.topic(e.topicId())).name();
                 var facts = new LinkedHashMap<String, Object>();
+                facts.put("broker", e.nodeId());
                 facts.put("lastEpoch", e.log().lastEpoch());
                 facts.put("endOffset", e.log().endOffset());
                 facts.put(

@@ -166,6 +166,7 @@ final class ApiRules {
         rules.put(ApiCatalog.PARTITION_STANDING, OwnRules::partitionStanding);
         rules.put(ApiCatalog.CHANGE_API_KEY, OwnRules::changeApiKey);
         rules.put(ApiCatalog.APPEND_IF, OwnRules::appendIf);
+        rules.put(ApiCatalog.STRAY_LOGS, OwnRules::strayLogs);
         return Map.copyOf(rules.byKey);
     }
 

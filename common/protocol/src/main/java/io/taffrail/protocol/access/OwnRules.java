@@ -5,6 +5,7 @@ import static io.taffrail.kernel.access.Operation.DESCRIBE;
 import static io.taffrail.kernel.access.Operation.WRITE;
 
 import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.protocol.wire.AppendIfRequest;
@@ -14,6 +15,8 @@ import io.taffrail.protocol.wire.ChangeApiKeyRequest;
 import io.taffrail.protocol.wire.ChangeApiKeyResponse;
 import io.taffrail.protocol.wire.PartitionStandingRequest;
 import io.taffrail.protocol.wire.PartitionStandingResponse;
+import io.taffrail.protocol.wire.StrayLogsRequest;
+import io.taffrail.protocol.wire.StrayLogsResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +52,16 @@ final class OwnRules {
                         ? asked.access().allowsOnCluster(DESCRIBE)
                         : asked.allowsTopic(DESCRIBE, topic);
         return mayKnow ? Ruling.PASSED : new Ruling.Refused(null);
+    }
+
+    /** As DescribeLogDirs to list, and as AlterReplicaLogDirs to change. */
+    static Ruling strayLogs(Asked asked) {
+        Operation needed =
+                asked.request(StrayLogsRequest.class).isChange() ? Operation.ALTER : DESCRIBE;
+        return asked.access().allowsOnCluster(needed)
+                ? Ruling.PASSED
+                : new Ruling.Refused(
+                        StrayLogsResponse.error(Errors.CLUSTER_AUTHORIZATION_FAILED.code(), null));
     }
 
     /** As Kafka's delegation tokens: each user has his own, and others need a right to him. */

@@ -48,6 +48,9 @@ public final class ApiCatalog {
     /** Replicas that may be incomplete, and the log ends of partitions without a leader. */
     public static final short REPORT_REPLICAS = 20_011;
 
+    /** Lists, adopts and removes the logs that a broker has set aside. */
+    public static final short STRAY_LOGS = 20_012;
+
     private static final Map<Short, Api> BY_KEY = catalogue();
 
     private ApiCatalog() {}
@@ -134,6 +137,7 @@ public final class ApiCatalog {
                 "ReportReplicas",
                 ReportReplicasRequest::new,
                 ReportReplicasResponse::new);
+        add(apis, STRAY_LOGS, "StrayLogs", StrayLogsRequest::new, StrayLogsResponse::new);
         return Map.copyOf(apis);
     }
 

@@ -4,15 +4,18 @@ import static org.apache.kafka.common.protocol.Errors.GROUP_AUTHORIZATION_FAILED
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
 import io.taffrail.protocol.wire.Api;
 import io.taffrail.protocol.wire.ApiCatalog;
+import io.taffrail.protocol.wire.StrayLogsRequest;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -79,6 +82,24 @@ class ApiRulesTest {
                         .toList();
 
         assertThat(open).as("APIs without a rule in ApiRules").isEmpty();
+    }
+
+    @Test
+    void strayLogsAreListedWithDescribeAndChangedWithAlter() {
+        var viewer = Rights.of(Rights.onCluster(Operation.DESCRIBE));
+        var operator = Rights.of(Rights.onCluster(Operation.ALTER));
+
+        for (var read : List.of(StrayLogsRequest.count(), StrayLogsRequest.list())) {
+            assertThat(Guard.allows(Rights.of(), MetadataImage.EMPTY, read)).isFalse();
+            assertThat(Guard.allows(viewer, MetadataImage.EMPTY, read)).isTrue();
+        }
+        for (var change :
+                List.of(
+                        StrayLogsRequest.remove("/a"),
+                        StrayLogsRequest.adopt("/a", new UUID(0, 1), 0))) {
+            assertThat(Guard.allows(viewer, MetadataImage.EMPTY, change)).isFalse();
+            assertThat(Guard.allows(operator, MetadataImage.EMPTY, change)).isTrue();
+        }
     }
 
     private static boolean isUnanswered(Api api) {

@@ -37,6 +37,7 @@ import io.taffrail.gateway.rest.v3.ReassignmentsController;
 import io.taffrail.gateway.rest.v3.RecordDeletionController;
 import io.taffrail.gateway.rest.v3.RecordsController;
 import io.taffrail.gateway.rest.v3.RequestReader;
+import io.taffrail.gateway.rest.v3.StrayLogsController;
 import io.taffrail.gateway.rest.v3.TopicConfigsController;
 import io.taffrail.gateway.rest.v3.TopicDefinitionsController;
 import io.taffrail.gateway.rest.v3.TopicImports;
@@ -82,6 +83,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
     ReassignmentsController.class,
     RecordDeletionController.class,
     RecordsController.class,
+    StrayLogsController.class,
     TopicConfigsController.class,
     TopicDefinitionsController.class,
     TopicsController.class,

@@ -4,6 +4,8 @@ import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCounters;
 import io.taffrail.protocol.wire.PartitionStanding;
 import io.taffrail.protocol.wire.RefusedWrites;
+import io.taffrail.protocol.wire.StrayLogsRequest;
+import io.taffrail.protocol.wire.StrayLogsResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,12 @@ public interface BrokerProbe {
     default CompletableFuture<Answer<BrokerCompaction>> compaction(
             int brokerId, @Nullable String topic) {
         return CompletableFuture.completedFuture(Answer.of(BrokerCompaction.NONE));
+    }
+
+    /** Counts, lists, adopts or removes stray logs. A broker of an older release reports none. */
+    default CompletableFuture<Answer<StrayLogsResponse>> strays(
+            int brokerId, StrayLogsRequest request) {
+        return CompletableFuture.completedFuture(Answer.of(new StrayLogsResponse()));
     }
 
     /** How far the partition's replicas are, by the leader that the metadata names now. */

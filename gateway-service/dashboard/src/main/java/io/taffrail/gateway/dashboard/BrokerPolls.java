@@ -11,6 +11,8 @@ import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCounters;
 import io.taffrail.protocol.wire.RefusedWrites;
+import io.taffrail.protocol.wire.StrayLogsRequest;
+import io.taffrail.protocol.wire.StrayLogsResponse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,7 @@ final class BrokerPolls {
     private final Map<Integer, BrokerSample> samples = new ConcurrentHashMap<>();
     private final Map<Integer, List<RefusedWrites>> refused = new ConcurrentHashMap<>();
     private final Map<Integer, BrokerCompaction> compactions = new ConcurrentHashMap<>();
+    private final Map<Integer, Integer> strays = new ConcurrentHashMap<>();
     private final Set<Integer> asked = ConcurrentHashMap.newKeySet();
 
     // Summed again only when a sample has changed.
@@ -55,6 +58,7 @@ final class BrokerPolls {
         samples.keySet().retainAll(brokers);
         refused.keySet().retainAll(brokers);
         compactions.keySet().retainAll(brokers);
+        strays.keySet().retainAll(brokers);
         for (int id : brokers) {
             if (asked.add(id)) {
                 ask(id);
@@ -78,6 +82,13 @@ final class BrokerPolls {
                                 answer instanceof Answer.Given<BrokerCompaction> given
                                         ? given.value()
                                         : BrokerCompaction.NONE));
+        probe.strays(id, StrayLogsRequest.count())
+                .whenComplete((answer, _) ->
+                        strays.put(
+                                id,
+                                answer instanceof Answer.Given<StrayLogsResponse> given
+                                        ? given.value().count()
+                                        : 0));
         BrokerSample before = samples.get(id);
         long known = before == null ? BrokerCounters.NOTHING : before.counters().stamp();
         probe.counters(id, known, null)
@@ -121,6 +132,11 @@ final class BrokerPolls {
     /** How each broker compacts, with the logs that it cannot compact now. */
     Map<Integer, BrokerCompaction> compactions() {
         return new TreeMap<>(compactions);
+    }
+
+    /** How many stray logs each broker has. */
+    Map<Integer, Integer> strays() {
+        return new TreeMap<>(strays);
     }
 
     /** The counters of each topic, summed over all brokers. */

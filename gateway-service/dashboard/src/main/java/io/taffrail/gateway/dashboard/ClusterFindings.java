@@ -36,6 +36,7 @@ final class ClusterFindings {
      * @param quorum null while no page has asked for it
      * @param refused the writes that each broker refuses now
      * @param compactions how each broker compacts logs
+     * @param strays how many stray logs each broker has
      */
     record Facts(
             ImageTally tally,
@@ -45,7 +46,8 @@ final class ClusterFindings {
             @Nullable QuorumAnswer quorum,
             Map<Integer, Map<String, Disk>> disks,
             Map<Integer, List<RefusedWrites>> refused,
-            Map<Integer, BrokerCompaction> compactions) {}
+            Map<Integer, BrokerCompaction> compactions,
+            Map<Integer, Integer> strays) {}
 
     private final Facts facts;
     private final List<Finding> found = new ArrayList<>();
@@ -69,6 +71,7 @@ final class ClusterFindings {
         facts.compactions()
                 .forEach((broker, compaction) ->
                         findings.found.addAll(CompactionFindings.of(broker, compaction)));
+        findings.found.addAll(RecoveryFindings.ofStrays(facts.strays()));
         return findings.found;
     }
 
@@ -136,7 +139,9 @@ final class ClusterFindings {
 
     private void partitions() {
         Shortfall offline = facts.tally().withoutLeader();
-        if (offline.partitions() > 0) {
+        var incomplete = new RecoveryFindings(facts.tally().image());
+        found.addAll(incomplete.findings());
+        if (offline.partitions() > incomplete.partitions()) {
             boolean isOne = offline.partitions() == 1;
             add(
                     Harm.PARTITIONS_OFFLINE,

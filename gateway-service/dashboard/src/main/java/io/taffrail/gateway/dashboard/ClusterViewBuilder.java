@@ -97,7 +97,8 @@ record ClusterViewBuilder(
                         asked,
                         disks,
                         brokers.refusedWrites(),
-                        brokers.compactions());
+                        brokers.compactions(),
+                        brokers.strays());
         return new Diagnosis(
                 facts,
                 HealthReport.findings(

@@ -27,6 +27,7 @@ final class EventSentences {
     private static final Map<String, String> KINDS =
             Map.ofEntries(
                     Map.entry("LEADER_CHANGED", "election"),
+                    Map.entry("REPLICA_REPORTED", "election"),
                     Map.entry("ISR_CHANGED", "isr"),
                     Map.entry("COORDINATOR_CHANGED", "group"),
                     Map.entry("REPLICAS_CHANGED", "admin"),
@@ -167,6 +168,7 @@ final class EventSentences {
                                             before.path("partitions").asInt(0),
                                             after.path("partitions").asInt(0));
                     case "LEADER_CHANGED" -> election(subject, before, after);
+                    case "REPLICA_REPORTED" -> report(subject, line.reason(), after);
                     case "ISR_CHANGED" -> isr(subject, before, after);
                     case "REPLICAS_CHANGED" ->
                             "%s: replicas changed from %s to %s"
@@ -218,6 +220,22 @@ final class EventSentences {
         return was == NONE
                 ? "%s: %s became leader".formatted(subject, node(leader))
                 : "%s: leader changed from %s to %s".formatted(subject, node(was), node(leader));
+    }
+
+    private static String report(String subject, @Nullable String condition, JsonNode log) {
+        String reported =
+                "%s: %s reported its log"
+                        .formatted(
+                                subject,
+                                log.has("broker") ? node(log.path("broker").asInt(0)) : "a broker");
+        long end = log.path("endOffset").asLong(0);
+        long committed = log.path("committedEnd").asLong(0);
+        return "UNAVAILABLE".equals(condition)
+                ? reported
+                : reported
+                        + ", which ends at offset "
+                        + end
+                        + (committed > end ? " instead of " + committed : "");
     }
 
     private static String isr(String subject, JsonNode before, JsonNode after) {

@@ -25,6 +25,7 @@ record Finding(Harm harm, String key, String brief, Problem problem) {
         CONTROLLER_DOWN("warn"),
         REPLICAS_BEHIND("warn"),
         NOT_COMPACTED("warn"),
+        STRAY_LOGS("warn"),
         GROUP_REBALANCES("warn"),
         GROUP_STUCK("warn"),
         GROUP_BEHIND("warn"),

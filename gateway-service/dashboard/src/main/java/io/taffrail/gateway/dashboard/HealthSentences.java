@@ -128,6 +128,8 @@ final class HealthSentences {
             boolean isBad = finding.harm().level.equals("bad");
             if (isBad) {
                 bad.add(finding.brief());
+            } else if (finding.harm() == Finding.Harm.STRAY_LOGS) {
+                warn.add(finding.brief());
             } else if (!finding.needsAttention()) {
                 idle++;
             } else if (groups++ < LAGGING_GROUPS_MAX) {

@@ -24,6 +24,9 @@ class EventSentencesTest {
                 "LEADER_CHANGED | PARTITION | orders-0 | LEADER_ELECTED"
                         + " | {'leader':-1,'leaderEpoch':5} | {'leader':1,'leaderEpoch':6} | election"
                         + " | orders-0: broker 1 became leader",
+                "REPLICA_REPORTED | PARTITION | orders-0 | INCOMPLETE | -"
+                        + " | {'broker':2,'endOffset':4,'committedEnd':9} | election"
+                        + " | orders-0: broker 2 reported its log, which ends at offset 4 instead of 9 (incomplete)",
                 "ISR_CHANGED | PARTITION | orders-0 | REPLICA_FENCED | {'isr':[1,2,3]} | {'isr':[1]}"
                         + " | isr"
                         + " | orders-0: brokers 2, 3 left the in-sync replicas (broker down)",

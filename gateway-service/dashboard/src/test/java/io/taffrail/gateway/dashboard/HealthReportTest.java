@@ -155,6 +155,7 @@ class HealthReportTest {
                                         Map.Entry::getKey,
                                         each -> Map.of("/data", each.getValue()))),
                 refused,
+                Map.of(),
                 Map.of());
     }
 }

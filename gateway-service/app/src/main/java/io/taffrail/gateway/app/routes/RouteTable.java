@@ -127,6 +127,9 @@ public final class RouteTable {
             DELETE /v3/clusters/{cluster}/broker-configs/{name}          ALTER_CONFIGS CLUSTER
             POST   /v3/clusters/{cluster}/broker-configs:alter           ALTER_CONFIGS CLUSTER
             POST   /v3/clusters/{cluster}/leader-elections               ALTER CLUSTER
+            GET    /v3/clusters/{cluster}/stray-logs                     DESCRIBE CLUSTER
+            POST   /v3/clusters/{cluster}/stray-logs:adopt               ALTER CLUSTER
+            POST   /v3/clusters/{cluster}/stray-logs:remove              ALTER CLUSTER
             GET    /v3/clusters/{cluster}/quorum                         DESCRIBE CLUSTER
             POST   /v3/clusters/{cluster}/quorum/voters                  ALTER CLUSTER
             DELETE /v3/clusters/{cluster}/quorum/voters/{controller}     ALTER CLUSTER

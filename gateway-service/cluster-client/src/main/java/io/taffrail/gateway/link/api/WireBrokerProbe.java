@@ -10,6 +10,7 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.Listeners;
 import io.taffrail.protocol.client.NodeAddress;
+import io.taffrail.protocol.client.NodeUnavailable;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCompactionRequest;
 import io.taffrail.protocol.wire.BrokerCompactionResponse;
@@ -22,6 +23,8 @@ import io.taffrail.protocol.wire.PartitionStandingResponse;
 import io.taffrail.protocol.wire.RefusedWrites;
 import io.taffrail.protocol.wire.RefusedWritesRequest;
 import io.taffrail.protocol.wire.RefusedWritesResponse;
+import io.taffrail.protocol.wire.StrayLogsRequest;
+import io.taffrail.protocol.wire.StrayLogsResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
@@ -35,6 +38,10 @@ final class WireBrokerProbe implements BrokerProbe {
     // Who follows a record asks many times a second, and looks at the clock.
     private static final int STANDINGS_LANE = -3;
     private static final int TIMEOUT_MS = 3_000;
+
+    // Removing a large log must not delay the counters.
+    private static final int STRAYS_LANE = -4;
+    private static final int STRAYS_TIMEOUT_MS = 25_000;
 
     private final NodeRequests requests;
 
@@ -96,6 +103,41 @@ final class WireBrokerProbe implements BrokerProbe {
                         response == null
                                 ? Refusals.unreachable(failure, "broker " + brokerId)
                                 : Answer.of(response.compaction()));
+    }
+
+    @Override
+    public CompletableFuture<Answer<StrayLogsResponse>> strays(
+            int brokerId, StrayLogsRequest request) {
+        NodeAddress address = addressOf(brokerId);
+        if (address == null) {
+            return notRegistered(brokerId);
+        }
+        boolean isPoll = request.action() == StrayLogsRequest.Action.COUNT;
+        return requests.send(
+                        address,
+                        isPoll ? LANE : STRAYS_LANE,
+                        request,
+                        isPoll ? TIMEOUT_MS : STRAYS_TIMEOUT_MS,
+                        StrayLogsResponse.class)
+                .handle((response, failure) -> {
+                    if (response == null) {
+                        return isUnknownApi(failure) && !request.isChange()
+                                ? Answer.of(new StrayLogsResponse())
+                                : Refusals.unreachable(failure, "broker " + brokerId);
+                    }
+                    return Refusals.isError(response.errorCode())
+                            ? Refusals.of(
+                                    response.errorCode(),
+                                    response.errorMessage(),
+                                    "broker " + brokerId)
+                            : Answer.of(response);
+                });
+    }
+
+    private static boolean isUnknownApi(@Nullable Throwable failure) {
+        return failure instanceof NodeUnavailable unavailable
+                ? unavailable.isUnknownApi()
+                : failure != null && isUnknownApi(failure.getCause());
     }
 
     @Override

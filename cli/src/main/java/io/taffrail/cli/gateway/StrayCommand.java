@@ -1,0 +1,177 @@
+package io.taffrail.cli.gateway;
+
+import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.Output;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** {@code taffrail stray list|adopt|remove}. */
+@Command(name = "stray", description = "List, adopt and remove logs that brokers have set aside.")
+public final class StrayCommand {
+
+    @Command(
+            name = "list",
+            description = "List the directories on brokers that are not the log of a replica.",
+            mixinStandardHelpOptions = true)
+    int list(@Mixin GatewayClient gateway, @Mixin Output as) throws InterruptedException {
+        JsonNode list = gateway.send("GET", gateway.clusterPath() + "/stray-logs", null);
+        List<JsonNode> logs = list.path("data").valueStream().toList();
+        if (as.isJson()) {
+            Output.jsonLines(System.out, logs.stream().map(StrayCommand::json).toList());
+        } else {
+            Output.table(
+                    System.out,
+                    List.of("BROKER", "PATH", "PARTITION", "FIRST OFFSET", "SIZE"),
+                    logs.stream().map(StrayCommand::row).toList());
+        }
+        JsonNode unavailable = list.path("unavailable_broker_ids");
+        if (!unavailable.isEmpty()) {
+            throw new CommandFailure(
+                    "The list lacks the unavailable brokers "
+                            + unavailable
+                            + ". See `taffrail cluster health`.");
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "adopt",
+            description =
+                    "Make a stray log the log of a partition without records, or with only --topic, one"
+                            + " log for each partition. Creates the topic if it does not exist.",
+            mixinStandardHelpOptions = true)
+    int adopt(
+            @Mixin GatewayClient gateway,
+            @Mixin Output as,
+            @Parameters(index = "0", arity = "0..1", paramLabel = "BROKER")
+                    @Nullable Integer broker,
+            @Parameters(index = "1", arity = "0..1", paramLabel = "PATH") @Nullable String path,
+            @Option(
+                            names = "--topic",
+                            paramLabel = "TOPIC",
+                            description = "Default: the topic in the directory's name.")
+                    @Nullable String topic,
+            @Option(
+                            names = {"-p", "--partition"},
+                            paramLabel = "P",
+                            description = "Default: the partition in the directory's name.")
+                    @Nullable Integer partition,
+            @Option(names = "--dry-run", description = "Only show what would be adopted.")
+                    boolean dryRun)
+            throws InterruptedException {
+        var selection = new LinkedHashMap<String, @Nullable Object>();
+        selection.put("broker_id", broker);
+        selection.put("path", path);
+        selection.put("topic_name", topic);
+        selection.put("partition_id", partition);
+        JsonNode adoption = post(gateway, "adopt", dryRun, selection);
+        String name = adoption.path("topic_name").asString("");
+        int created = adoption.path("created_partitions_count").asInt(0);
+        if (created > 0 && !as.isJson()) {
+            System.out.printf(
+                    "%s topic %s with %d %s, one replica and retention.ms=-1%n",
+                    dryRun ? "would create" : "created",
+                    name,
+                    created,
+                    created == 1 ? "partition" : "partitions");
+        }
+        for (JsonNode log : adoption.path("data")) {
+            if (as.isJson()) {
+                var json = new LinkedHashMap<String, Object>();
+                json.put("broker", log.path("broker_id"));
+                json.put("path", log.path("path"));
+                json.put("topic", name);
+                json.put("partition", log.path("partition_id"));
+                json.put("end_offset", log.path("log_end_offset"));
+                json.put("topic_created", created > 0);
+                json.put("dry_run", dryRun);
+                Output.json(System.out, json);
+            } else {
+                System.out.printf(
+                        "%s %s on broker %s as %s-%s%s%n",
+                        dryRun ? "would adopt" : "adopted",
+                        text(log, "path"),
+                        text(log, "broker_id"),
+                        name,
+                        text(log, "partition_id"),
+                        dryRun ? "" : ", which ends at offset " + text(log, "log_end_offset"));
+            }
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "remove",
+            description = "Delete a stray log and its records.",
+            mixinStandardHelpOptions = true)
+    int remove(
+            @Mixin GatewayClient gateway,
+            @Mixin Output as,
+            @Parameters(index = "0", paramLabel = "BROKER") int broker,
+            @Parameters(index = "1", paramLabel = "PATH") String path,
+            @Option(names = "--dry-run", description = "Only show what would be deleted.")
+                    boolean dryRun)
+            throws InterruptedException {
+        JsonNode log =
+                post(gateway, "remove", dryRun, Map.of("broker_id", broker, "path", path))
+                        .path("log");
+        if (as.isJson()) {
+            Map<String, Object> json = json(log);
+            json.put("dry_run", dryRun);
+            Output.json(System.out, json);
+        } else {
+            System.out.printf(
+                    "%s %s on broker %d (%s)%n",
+                    dryRun ? "would remove" : "removed", text(log, "path"), broker, size(log));
+        }
+        return 0;
+    }
+
+    private static JsonNode post(GatewayClient gateway, String action, boolean dryRun, Object body)
+            throws InterruptedException {
+        return gateway.send(
+                "POST",
+                gateway.clusterPath() + "/stray-logs:" + action + "?dry_run=" + dryRun,
+                body);
+    }
+
+    private static Map<String, Object> json(JsonNode log) {
+        var json = new LinkedHashMap<String, Object>();
+        json.put("broker", log.path("broker_id"));
+        json.put("path", log.path("path"));
+        json.put("topic", log.path("topic_name"));
+        json.put("partition", log.path("partition_id"));
+        json.put("first_offset", log.path("first_offset"));
+        json.put("size_bytes", log.path("size_bytes"));
+        return json;
+    }
+
+    private static List<String> row(JsonNode log) {
+        return List.of(
+                text(log, "broker_id"),
+                text(log, "path"),
+                log.hasNonNull("topic_name")
+                        ? text(log, "topic_name") + "-" + text(log, "partition_id")
+                        : "-",
+                text(log, "first_offset"),
+                size(log));
+    }
+
+    private static String size(JsonNode log) {
+        return BrokerCommand.megabytes(log.path("size_bytes").asLong(0));
+    }
+
+    /** A directory's name can contain control characters, which a terminal would interpret. */
+    private static String text(JsonNode log, String field) {
+        return log.hasNonNull(field)
+                ? log.path(field).asString("").replaceAll("\\p{Cc}", "?")
+                : "-";
+    }
+}

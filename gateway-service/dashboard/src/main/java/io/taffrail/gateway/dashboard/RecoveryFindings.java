@@ -1,0 +1,131 @@
+package io.taffrail.gateway.dashboard;
+
+import io.taffrail.gateway.dashboard.Finding.Harm;
+import io.taffrail.gateway.dashboard.Finding.Page;
+import io.taffrail.kernel.metadata.LogReport.Condition;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.RecoveryImage;
+import io.taffrail.kernel.metadata.TopicImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Finds what docs/RECOVERY.md covers: partitions without a complete replica, and stray logs. Pure.
+ */
+final class RecoveryFindings {
+
+    private final Shortfall awaitingBrokers = new Shortfall();
+    private final Shortfall awaitingElection = new Shortfall();
+
+    RecoveryFindings(MetadataImage image) {
+        for (RecoveryImage.Key key : image.recovery().reported()) {
+            TopicImage topic = image.topic(key.topicId());
+            PartitionImage partition = image.partition(key.topicId(), key.partition());
+            if (topic != null && partition != null && !partition.hasLeader()) {
+                add(image, topic, partition);
+            }
+        }
+    }
+
+    private void add(MetadataImage image, TopicImage topic, PartitionImage partition) {
+        var reports = image.recovery().reports(topic.id(), partition.partition());
+        if (reports.values().stream()
+                .allMatch(each -> each.log().condition() == Condition.INTACT)) {
+            return;
+        }
+        // An eligible replica leads as soon as it is back, whatever the others report.
+        var awaited =
+                new ArrayList<>(
+                        partition.replicas().stream().filter(partition::isEligible).toList());
+        if (awaited.isEmpty()) {
+            for (int id : partition.replicas()) {
+                var report = reports.get(id);
+                NodeImage node = image.node(id);
+                if (report == null
+                        || node == null
+                        || !node.isActive()
+                        || node.epoch() != report.nodeEpoch()
+                        || report.log().condition() == Condition.UNAVAILABLE) {
+                    awaited.add(id);
+                }
+            }
+        }
+        (awaited.isEmpty() ? awaitingElection : awaitingBrokers)
+                .add(topic.name(), partition.partition(), awaited);
+    }
+
+    /** How many offline partitions {@link #findings} explains. */
+    int partitions() {
+        return awaitingBrokers.partitions() + awaitingElection.partitions();
+    }
+
+    List<Finding> findings() {
+        var found = new ArrayList<Finding>();
+        if (awaitingBrokers.partitions() > 0) {
+            String brokers =
+                    (awaitingBrokers.brokers().size() == 1 ? "broker " : "brokers ")
+                            + awaitingBrokers.brokers().stream()
+                                    .map(String::valueOf)
+                                    .collect(Collectors.joining(", "));
+            found.add(
+                    offline(
+                            "offline/reports",
+                            awaitingBrokers,
+                            "a replica is incomplete, and the election waits for a report from "
+                                    + brokers,
+                            "Start " + brokers + ", or check the log directories there."));
+        }
+        if (awaitingElection.partitions() > 0) {
+            found.add(
+                    offline(
+                            "offline/incomplete",
+                            awaitingElection,
+                            "no replica has all committed records, so a restored copy or an unclean election is needed",
+                            "Restore the partition's directory, or give up the missing records with an unclean election."));
+        }
+        return found;
+    }
+
+    private static Finding offline(String key, Shortfall partitions, String why, String advice) {
+        return Finding.of(
+                Harm.PARTITIONS_OFFLINE,
+                key,
+                partitions.inWords() + ": " + why + " (docs/RECOVERY.md)",
+                partitions.partitions() == 1
+                        ? "Partition " + partitions.inWords() + " is offline"
+                        : "Partitions " + partitions.inWords() + " are offline",
+                null,
+                "Reads and writes fail: " + why + ".",
+                advice + " See docs/RECOVERY.md.",
+                partitions.isOfOneTopic()
+                        ? Page.of("topic", partitions.firstTopic())
+                        : Page.of("topics"));
+    }
+
+    /**
+     * @param counts by broker
+     */
+    static List<Finding> ofStrays(Map<Integer, Integer> counts) {
+        var found = new ArrayList<Finding>();
+        counts.forEach((broker, count) -> {
+            if (count > 0) {
+                String has = broker + " has " + count + (count == 1 ? " stray log" : " stray logs");
+                found.add(
+                        Finding.of(
+                                Harm.STRAY_LOGS,
+                                "strays/" + broker,
+                                "broker " + has + ": run `taffrail stray list`",
+                                "Broker " + has,
+                                null,
+                                "Stray logs use disk space, and clients cannot read their records.",
+                                "Run \"taffrail stray list\", then adopt or remove them. See docs/RECOVERY.md.",
+                                Page.of("broker", broker)));
+            }
+        });
+        return found;
+    }
+}
