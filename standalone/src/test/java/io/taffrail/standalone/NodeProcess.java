@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A node in a process of its own, which can be killed. */
@@ -18,6 +20,7 @@ public final class NodeProcess implements AutoCloseable {
     private final Path directory;
     private final int httpPort;
     private final int kafkaPort;
+    private final Map<String, String> environment = new HashMap<>();
     private Process process;
     private Path log;
     private int starts;
@@ -30,6 +33,11 @@ public final class NodeProcess implements AutoCloseable {
         this.directory = directory;
         this.httpPort = FreePorts.next();
         this.kafkaPort = kafkaPort;
+    }
+
+    /** Additional environment variables for the following starts. */
+    public Map<String, String> environment() {
+        return environment;
     }
 
     /** Starts as a user does, and waits for the line that says that the node is up. */
@@ -67,11 +75,9 @@ public final class NodeProcess implements AutoCloseable {
         for (String setting : settings) {
             command.addAll(List.of("--set", setting));
         }
-        process =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
+        var builder = new ProcessBuilder(command);
+        builder.environment().putAll(environment);
+        process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_TIMEOUT_S);
         while (!output().contains("taffrail is up")) {
             if (!process.isAlive() || System.nanoTime() > deadline) {
