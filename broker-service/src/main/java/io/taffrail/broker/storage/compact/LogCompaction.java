@@ -158,8 +158,7 @@ public final class LogCompaction implements AutoCloseable {
                 batches = from;
             }
             if (!from.next()) {
-                batches = null;
-                slot++;
+                endSegment(from);
             } else if (from.header().nextOffset() > cleanOffset) {
                 bytesRead += from.header().sizeInBytes();
                 if (!noteKeys(from)) {
@@ -252,11 +251,16 @@ public final class LogCompaction implements AutoCloseable {
                 bytesRead += from.header().sizeInBytes();
                 to.take(from.buffer(), from.position(), plan.aborted().contain(from.header()));
             } else {
-                batches = null;
-                slot++;
+                endSegment(from);
             }
         }
         return Next.STEP;
+    }
+
+    private void endSegment(SegmentBatches read) throws IOException {
+        read.requireEndAt(plan.closed().get(slot).endOffset());
+        batches = null;
+        slot++;
     }
 
     private Next endGroup(Group group, KeptRecords from) throws IOException {

@@ -79,6 +79,13 @@ public final class SegmentBatches {
         return true;
     }
 
+    /** After the last batch: a file that was truncated between two batches shows no other fault. */
+    public void requireEndAt(long endOffset) throws IOException {
+        if (nextOffset != endOffset) {
+            throw damaged(endPosition, "the next segment begins at offset " + endOffset);
+        }
+    }
+
     /** Brings as many bytes from the position on into the buffer. */
     private void fetch(int bytes) throws IOException {
         if (buffer.limit() - position >= bytes) {
