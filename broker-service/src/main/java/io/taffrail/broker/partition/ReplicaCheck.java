@@ -44,6 +44,7 @@ final class ReplicaCheck {
     private boolean hasDiskFailed;
     private boolean isSending;
     private boolean isRetrying;
+    private boolean hasResolved;
     private boolean isOver;
 
     /**
@@ -192,6 +193,7 @@ final class ReplicaCheck {
                             "its first segments are missing, so it is copied from the leader");
         }
         confirmedEpoch = NONE;
+        hasResolved = true;
         ports.store().resolveDoubt(id);
         onResolved.run();
     }
@@ -207,7 +209,10 @@ final class ReplicaCheck {
         if (!(why instanceof LogLeavingException || why instanceof DiskFullException)) {
             boolean wasUnavailable = isUnavailable;
             isUnavailable = !(why instanceof LogInDoubtException);
-            if (!wasUnavailable || !isUnavailable) {
+            if (hasResolved && ports.store().doubt(id) != null) {
+                // Damage that cannot be removed, as on a full disk, raises the doubt again.
+                reviewLater();
+            } else if (!wasUnavailable || !isUnavailable) {
                 loop.execute(this::review);
             }
         }
