@@ -11,6 +11,7 @@ import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.records.ExpiryMark;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -33,6 +34,11 @@ final class FollowerAppends {
     private final CommittedRecords committed;
 
     private long highWatermark;
+    private int leader = -1;
+
+    /** Whether all records of the log were copied from this leader without an interruption. */
+    private boolean isFreshCopy;
+
     private @Nullable Waiting waiting;
 
     // Written by the loop, read by any thread.
@@ -68,7 +74,9 @@ final class FollowerAppends {
     }
 
     /** Begins to follow, with what was known before. */
-    void begin(long knownHighWatermark) {
+    void begin(long knownHighWatermark, int newLeader) {
+        isFreshCopy &= newLeader == leader;
+        leader = newLeader;
         highWatermark = knownHighWatermark;
     }
 
@@ -149,7 +157,16 @@ final class FollowerAppends {
     }
 
     private void append(
-            PartitionLog log, LeaderAnswer.Records records, CompletableFuture<FollowResult> done) {
+            PartitionLog log, LeaderAnswer.Records records, CompletableFuture<FollowResult> done)
+            throws IOException {
+        isFreshCopy |= log.view().logStartOffset() == log.view().endOffset();
+        // Tombstones wait for every replica, but not for one that lost them or was added later.
+        if (!isFreshCopy && ExpiryMark.isOnAny(records.batches())) {
+            LOG.warn("{} has missed tombstones that have expired since, and is copied again", id);
+            restartAt(log, records.logStartOffset());
+            whenDurable(log, UpTo::new, done);
+            return;
+        }
         int bytes = records.batches().remaining();
         if (bytes > 0) {
             AppendResult result = log.appendAsFollower(records.batches(), clock.nowMs());
@@ -208,6 +225,10 @@ final class FollowerAppends {
                 id,
                 offset,
                 log.view().endOffset());
+        restartAt(log, offset);
+    }
+
+    private void restartAt(PartitionLog log, long offset) throws IOException {
         log.truncateFullyAndStartAt(offset, clock.nowMs());
         highWatermark = offset;
     }

@@ -200,7 +200,8 @@ public final class Partition {
         leading.onRole();
         switch (role) {
             case Leader leader -> flush.onAppended(opened);
-            case Follower _, Offline _, Unopened _ -> following.begin(highWatermark);
+            case Follower _, Offline _, Unopened _ ->
+                    following.begin(highWatermark, assigned.leader());
         }
         publish();
     }

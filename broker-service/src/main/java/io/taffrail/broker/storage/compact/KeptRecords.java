@@ -4,6 +4,7 @@ import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.BatchSieve;
 import io.taffrail.protocol.records.CorruptBatchException;
+import io.taffrail.protocol.records.ExpiryMark;
 import io.taffrail.protocol.records.GapBatch;
 import io.taffrail.protocol.records.KeyHash;
 import java.io.IOException;
@@ -37,6 +38,10 @@ public final class KeptRecords implements AutoCloseable {
     private @Nullable ByteBuffer gap;
     private final BatchHeader gapHeader = new BatchHeader();
     private boolean mayDropTombstones;
+
+    /** Whether the header's batch has lost a tombstone or a marker, now or earlier. */
+    private boolean hasExpired;
+
     private boolean hasChanged;
     private long recordsRead;
     private long recordsKept;
@@ -82,6 +87,7 @@ public final class KeptRecords implements AutoCloseable {
     public void take(ByteBuffer buffer, int position, boolean isAborted)
             throws IOException, CorruptBatchException {
         header.wrap(buffer, position);
+        hasExpired = ExpiryMark.isOn(header);
         if (header.recordCount() == 0) {
             takeEmpty(buffer, position);
         } else if (header.isControl()) {
@@ -110,6 +116,7 @@ public final class KeptRecords implements AutoCloseable {
         recordsRead++;
         if (!hasRecords && isDated && isOverdue()) {
             hasChanged = true;
+            hasExpired = true;
             leaveGap();
             return;
         }
@@ -160,7 +167,11 @@ public final class KeptRecords implements AutoCloseable {
             giveRecords(sieve.rewritten(buffer, position, horizonMs()), 0);
         } else if (sieve.recordsKept() < sieve.recordsRead()) {
             hasChanged = true;
-            giveRecords(sieve.rewritten(buffer, position), 0);
+            giveRecords(
+                    hasExpired
+                            ? sieve.rewritten(buffer, position, ExpiryMark.HORIZON_MS)
+                            : sieve.rewritten(buffer, position),
+                    0);
         } else {
             giveRecords(buffer, position);
         }
@@ -169,7 +180,7 @@ public final class KeptRecords implements AutoCloseable {
     private void dropRecords() throws IOException {
         hasChanged = true;
         if (isLastOfProducer()) {
-            ByteBuffer emptied = GapBatch.emptied(header);
+            ByteBuffer emptied = ExpiryMark.putIf(hasExpired, GapBatch.emptied(header));
             give(emptied, 0);
         } else {
             leaveGap();
@@ -193,7 +204,9 @@ public final class KeptRecords implements AutoCloseable {
             return false;
         }
         boolean isLast = record.offset() >= keys.offsetOf(KeyHash.of(record));
-        return isLast && (record.valueLength() >= 0 || !mayDropTombstones);
+        boolean expires = isLast && record.valueLength() < 0 && mayDropTombstones;
+        hasExpired |= expires;
+        return isLast && !expires;
     }
 
     /** The header's batch goes; its offsets join those that went before it. */
@@ -205,8 +218,10 @@ public final class KeptRecords implements AutoCloseable {
         long newestMs = header.maxTimestamp();
         if (open != null) {
             gapHeader.wrap(open, 0);
+            // A marked gap ends with what expired: a replica that has that much has missed nothing.
             boolean isOneWith =
                     gapHeader.partitionLeaderEpoch() == epoch
+                            && (hasExpired || !ExpiryMark.isOn(gapHeader))
                             && last - gapHeader.baseOffset() <= Integer.MAX_VALUE;
             if (isOneWith) {
                 first = gapHeader.baseOffset();
@@ -215,7 +230,7 @@ public final class KeptRecords implements AutoCloseable {
                 endGap();
             }
         }
-        gap = GapBatch.of(first, last, epoch, newestMs);
+        gap = ExpiryMark.putIf(hasExpired, GapBatch.of(first, last, epoch, newestMs));
     }
 
     private void endGap() throws IOException {

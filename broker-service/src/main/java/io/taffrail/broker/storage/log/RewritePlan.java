@@ -80,7 +80,7 @@ public final class RewritePlan {
         return false;
     }
 
-    private static boolean hasLostRecords(BatchHeader batch) {
+    static boolean hasLostRecords(BatchHeader batch) {
         return batch.recordCount() <= batch.lastOffsetDelta();
     }
 

@@ -2,9 +2,11 @@ package io.taffrail.broker.storage.log;
 
 import io.taffrail.broker.storage.HeapLimits;
 import io.taffrail.broker.storage.compact.NewSegment;
+import io.taffrail.broker.storage.read.Compacted;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.segment.SegmentBatches;
 import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.ExpiryMark;
 import io.taffrail.protocol.records.GapBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,9 +14,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a damaged segment of a compacted log whole again. Replicas compact by themselves, so
- * another one's batch need not fit where the damaged one lies: the segment is written anew, with
- * its own batches up to the damage and another replica's from there on.
+ * Repairs a segment that is truncated or compacted, so that another replica's batch does not fit
+ * where the damaged one lies: the segment is written anew, with its own batches up to the damage
+ * and another replica's from there on.
  *
  * <p>Lives on the loop that owns the log.
  */
@@ -136,6 +138,11 @@ public final class SegmentRewrite {
             leaveGap(endOffset);
             return true;
         }
+        if (RewritePlan.hasLostRecords(header) && !state.mayBeCompacted()) {
+            // The next attempt is planned for a compacted log.
+            state.compacted = Compacted.IN_PART;
+            return false;
+        }
         boolean isGap = GapBatch.isGap(header);
         boolean isFit =
                 (first >= nextOffset || isGap && next > nextOffset)
@@ -161,7 +168,8 @@ public final class SegmentRewrite {
             int epoch = state.epochs.epochOf(nextOffset());
             long epochEnd = state.epochs.endOffsetFor(epoch, state.endOffset).endOffset();
             long end = epochEnd <= nextOffset ? upToOffset : Math.min(upToOffset, epochEnd);
-            target.add(GapBatch.of(nextOffset, end - 1, epoch, BatchHeader.NO_TIMESTAMP));
+            ByteBuffer gap = GapBatch.of(nextOffset, end - 1, epoch, BatchHeader.NO_TIMESTAMP);
+            target.add(ExpiryMark.putIf(ExpiryMark.isOn(header), gap));
             nextOffset = end;
         }
     }

@@ -64,11 +64,7 @@ public final class AbortedCheck {
     /** The aborted transactions with records between the offsets if the index is wrong, or null. */
     @Nullable List<AbortedTransaction> correction(LogView view, long fromOffset, long toOffset)
             throws IOException {
-        // Compaction leaves no aborted record.
-        long from =
-                Math.max(
-                        fromOffset,
-                        Math.max(view.logStartOffset(), view.compacted().cleanOffset()));
+        long from = Math.max(fromOffset, Math.max(view.logStartOffset(), cleanOffset(view)));
         if (from >= toOffset || verified.unprovenFrom(from, toOffset) >= toOffset) {
             return null;
         }
@@ -132,13 +128,19 @@ public final class AbortedCheck {
                     }
                 } else if (isTracked
                         && header.isTransactional()
-                        && header.baseOffset() >= view.compacted().cleanOffset()) {
+                        && header.baseOffset() >= cleanOffset(view)) {
                     open.putIfAbsent(header.producerId(), header.baseOffset());
                 }
             }
             scanner.throwIfFaulty();
         }
         return open.isEmpty() ? trackedUpTo : open.firstEntry().getValue();
+    }
+
+    /** Compaction has left no aborted record before it. */
+    private static long cleanOffset(LogView view) {
+        long offset = view.compacted().cleanOffset();
+        return offset == Compacted.IN_PART.cleanOffset() ? 0 : offset;
     }
 
     private static boolean agree(

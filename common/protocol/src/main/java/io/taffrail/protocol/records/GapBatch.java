@@ -41,7 +41,9 @@ public final class GapBatch {
 
     /** What a gap holds from an offset on: a log may end within one that its leader has. */
     public static ByteBuffer from(long firstOffset, BatchHeader gap) {
-        return of(firstOffset, gap.lastOffset(), gap.partitionLeaderEpoch(), gap.maxTimestamp());
+        return ExpiryMark.putIf(
+                ExpiryMark.isOn(gap),
+                of(firstOffset, gap.lastOffset(), gap.partitionLeaderEpoch(), gap.maxTimestamp()));
     }
 
     private static ByteBuffer finished(ByteBuffer batch, long newestMs) {
