@@ -5,7 +5,10 @@ import io.taffrail.broker.storage.LeaderEpochs;
 import io.taffrail.broker.storage.segment.BatchScanner;
 import io.taffrail.broker.storage.segment.RetiredSegments;
 import io.taffrail.broker.storage.segment.Segment;
+import io.taffrail.broker.storage.validation.AppendResult;
+import io.taffrail.kernel.disk.DiskFullException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /**
  * Takes the end off a log, as a follower does whose log has parted from its leader's. Apart from
@@ -93,6 +96,24 @@ final class LogCut {
         // Those that lie before the new start would tell of producers of the log that is gone.
         state.deleteSnapshotsOutside(Long.MAX_VALUE, Long.MAX_VALUE);
         afterCut();
+    }
+
+    /** Stores the whole batch, as the leader has it, and hides its records before the start. */
+    AppendResult appendAcrossStart(
+            Appender appender, long firstOffset, ByteBuffer batches, long nowMs)
+            throws IOException {
+        long startOffset = state.logStartOffset;
+        try {
+            truncateFullyAndStartAt(firstOffset, nowMs);
+            AppendResult result = appender.appendAsFollower(batches, nowMs);
+            if (state.endOffset < startOffset) {
+                truncateFullyAndStartAt(startOffset, nowMs);
+            }
+            state.startAt(startOffset);
+            return result;
+        } catch (DiskFullException e) {
+            return appender.full(e);
+        }
     }
 
     private void doomLast(long nowMs) throws IOException {

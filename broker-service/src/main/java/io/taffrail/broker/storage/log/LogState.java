@@ -78,6 +78,26 @@ final class LogState {
         this.syncedEpochs = epochs;
     }
 
+    /** Other compaction settings cancel a running compaction. */
+    void configure(LogConfig next) {
+        if (next.isCompacted() != config.isCompacted()
+                || !next.compaction().equals(config.compaction())) {
+            generation.incrementAndGet();
+        }
+        config = next;
+    }
+
+    /** Hides the records before the offset; false if they were hidden already. */
+    boolean startAt(long offset) {
+        if (offset <= logStartOffset) {
+            return false;
+        }
+        isTouched = true;
+        logStartOffset = Math.min(offset, endOffset);
+        epochs = epochs.startingAt(logStartOffset);
+        return true;
+    }
+
     Segment active() {
         return segments.get(segments.size() - 1);
     }

@@ -121,13 +121,7 @@ public final class PartitionLog {
     }
 
     public void configure(LogConfig config) {
-        boolean isSameCompaction =
-                config.isCompacted() == state.config.isCompacted()
-                        && config.compaction().equals(state.config.compaction());
-        if (!isSameCompaction) {
-            state.generation.incrementAndGet();
-        }
-        state.config = config;
+        state.configure(config);
     }
 
     /** Appends one request; see {@link #appendAll}. */
@@ -166,7 +160,7 @@ public final class PartitionLog {
                 AppendResult result =
                         firstOffset < 0
                                 ? appender.appendAsFollower(batches, nowMs)
-                                : appendAcrossStart(firstOffset, batches, nowMs);
+                                : cut.appendAcrossStart(appender, firstOffset, batches, nowMs);
                 tellOfRoom();
                 publish();
                 return result;
@@ -175,23 +169,6 @@ public final class PartitionLog {
             }
         }
         return offline();
-    }
-
-    /** Stores the whole batch, as the leader has it, and hides its records before the start. */
-    private AppendResult appendAcrossStart(long firstOffset, ByteBuffer batches, long nowMs)
-            throws IOException {
-        long startOffset = state.logStartOffset;
-        try {
-            cut.truncateFullyAndStartAt(firstOffset, nowMs);
-            AppendResult result = appender.appendAsFollower(batches, nowMs);
-            if (state.endOffset < startOffset) {
-                cut.truncateFullyAndStartAt(startOffset, nowMs);
-            }
-            deleteRecordsBefore(startOffset);
-            return result;
-        } catch (DiskFullException e) {
-            return appender.full(e);
-        }
     }
 
     private void tellOfRoom() throws IOException {
@@ -262,15 +239,13 @@ public final class PartitionLog {
     }
 
     private AppendResult offline() {
-        String cause = failure == null ? "" : String.valueOf(failure.getMessage());
         return new Refused(
                 new Rejected(
                         Rejection.KAFKA_STORAGE_ERROR,
-                        "the disk of "
-                                + state.directory
-                                + " has failed ("
-                                + cause
-                                + "): replace it and restart the broker"));
+                        "the disk of %s has failed (%s): replace it and restart the broker"
+                                .formatted(
+                                        state.directory,
+                                        failure == null ? "" : failure.getMessage())));
     }
 
     private void publish() {
@@ -313,10 +288,7 @@ public final class PartitionLog {
 
     /** Hides the records before the offset; whole segments of them go with the next retention. */
     public void deleteRecordsBefore(long offset) {
-        if (offset > state.logStartOffset) {
-            state.isTouched = true;
-            state.logStartOffset = Math.min(offset, state.endOffset);
-            state.epochs = state.epochs.startingAt(state.logStartOffset);
+        if (state.startAt(offset)) {
             publish();
         }
     }
@@ -392,29 +364,9 @@ public final class PartitionLog {
      * left as it is.
      */
     public void close() throws IOException {
-        long wrongFromOffset = state.abortedCheck.wrongFromOffset();
-        if (failure == null && wrongFromOffset < state.endOffset) {
-            // Not earlier: readers search the index without a lock.
-            guarded(() -> new ProducerRecovery(state).rebuild(wrongFromOffset));
-            state.isTouched = true;
-        }
-        boolean isAsItWas = recoveryReport.wasClean() && !state.isTouched && !sync.isDirty();
-        if (failure == null && !isAsItWas) {
-            guarded(() -> {
-                state.active().seal();
-                state.unsyncedSealed.add(state.active());
-                state.deleteSnapshotsOutside(state.logStartOffset, state.endOffset);
-                state.writeSnapshot();
-                state.isDirectoryDirty = true;
-                state.isTouched = true;
-                SyncTask task = sync.begin();
-                if (task == null) {
-                    throw new IllegalStateException(
-                            "closing " + directory() + " while it is being synced");
-                }
-                task.run();
-                completeSync(task);
-            });
+        if (failure == null) {
+            guarded(() -> LogClose.prepare(state, sync, recoveryReport.wasClean()));
+            publish();
         }
         closeFiles();
     }

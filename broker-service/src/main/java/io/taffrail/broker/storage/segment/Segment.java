@@ -7,7 +7,6 @@ import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.protocol.records.BatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,17 +28,12 @@ public final class Segment {
     private final TimeIndex timeIndex;
     private final VerifiedRange proven;
 
-    private volatile @Nullable AppendFile file;
+    private final SegmentFile file;
     private volatile long sizeBytes;
     private volatile long maxTimestamp = -1;
     private volatile boolean isMaxTimestampKnown;
     private final AtomicInteger pins = new AtomicInteger();
     private volatile boolean wasServed;
-
-    // Under the lock of this segment: where a late reader finds the file, if it still does.
-    private String renamedTo;
-    private boolean isDeleted;
-    private boolean isClosed;
 
     // Owned by the log's loop.
     private long maxTimestampOffset;
@@ -71,7 +65,7 @@ public final class Segment {
             boolean hasOffsetIndex,
             boolean hasTimeIndex,
             String renamedTo) {
-        this.renamedTo = renamedTo;
+        this.file = new SegmentFile(disk, directory, baseOffset, renamedTo);
         this.disk = disk;
         this.directory = directory;
         this.baseOffset = baseOffset;
@@ -131,8 +125,7 @@ public final class Segment {
     }
 
     public AppendFile file() throws IOException {
-        AppendFile opened = file;
-        return opened != null ? opened : openFile();
+        return file.open();
     }
 
     /** The file, for a reader that may still use it after the read has returned. */
@@ -156,19 +149,6 @@ public final class Segment {
 
     public boolean isPinned() {
         return pins.get() > 0;
-    }
-
-    private synchronized AppendFile openFile() throws IOException {
-        AppendFile opened = file;
-        if (opened == null) {
-            if (isDeleted) {
-                // Opening would make a new one, which the next start would take for the log's.
-                throw new NoSuchFileException(pathOf(LogFiles.LOG).toString());
-            }
-            opened = disk.open(pathOf(LogFiles.LOG + renamedTo));
-            file = opened;
-        }
-        return opened;
     }
 
     /** Writes whole batches; the caller then tells of each by {@link #added}. */
@@ -285,7 +265,7 @@ public final class Segment {
     /** The files that hold this segment; those that were never opened have nothing to sync. */
     public List<AppendFile> filesToSync() throws IOException {
         var files = new ArrayList<AppendFile>(4);
-        AppendFile log = file;
+        AppendFile log = file.ifOpen();
         if (log != null) {
             files.add(log);
         }
@@ -369,24 +349,12 @@ public final class Segment {
 
     /** Takes the segment out of the log; readers with a view of it read on. */
     public synchronized void renameAsDeleted() throws IOException {
-        String name = LogFiles.DELETED;
-        for (int i = 1; disk.exists(pathOf(LogFiles.LOG + name)); i++) {
-            // Compactions can take away several that began at the same offset.
-            name = "." + i + LogFiles.DELETED;
-        }
-        Path path = pathOf(LogFiles.LOG);
-        if (disk.exists(path)) {
-            disk.rename(path, pathOf(LogFiles.LOG + name));
-        }
-        renamedTo = name;
-        indexes.rename(name);
+        indexes.rename(file.renameAsDeleted());
     }
 
     /** Deletes the files. An open log file stays readable until {@link #close}. */
     public synchronized void deleteRenamed() throws IOException {
-        if (!isDeleted) {
-            isDeleted = true;
-            disk.delete(pathOf(LogFiles.LOG + renamedTo));
+        if (file.delete()) {
             indexes.delete();
         }
     }
@@ -395,19 +363,12 @@ public final class Segment {
      * Makes the records durable that the journal has kept so far; nothing when they are not needed
      * any more, or when the segment was made durable as it closed.
      */
-    public synchronized void settle() throws IOException {
-        AppendFile opened = file;
-        if (opened != null && !isDeleted && !isClosed) {
-            opened.sync();
-        }
+    public void settle() throws IOException {
+        file.settle();
     }
 
     public synchronized void close() throws IOException {
-        isClosed = true;
-        AppendFile opened = file;
-        if (opened != null) {
-            opened.close();
-        }
+        file.close();
         indexes.close();
     }
 }

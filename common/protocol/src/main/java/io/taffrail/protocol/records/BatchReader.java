@@ -372,12 +372,6 @@ public final class BatchReader implements AutoCloseable {
         at = resumeAt;
     }
 
-    /** Receives one header. */
-    @FunctionalInterface
-    public interface HeaderVisitor {
-        void visit(ByteBuffer key, @Nullable ByteBuffer value);
-    }
-
     private void closeStream() {
         if (stream != null) {
             try {
