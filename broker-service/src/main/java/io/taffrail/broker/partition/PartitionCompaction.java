@@ -28,6 +28,7 @@ public final class PartitionCompaction {
 
     private final PartitionId id;
     private final Clock clock;
+    private final LogStore store;
     private final Loop loop;
     private final PublishedView published;
     private final Supplier<@Nullable PartitionLog> log;
@@ -47,6 +48,7 @@ public final class PartitionCompaction {
     PartitionCompaction(PartitionParts of, Consumer<IOException> onUnreadable) {
         this.id = of.id();
         this.clock = of.ports().clock();
+        this.store = of.ports().store();
         this.loop = of.loop();
         this.published = of.published();
         this.log = of.log();
@@ -120,7 +122,12 @@ public final class PartitionCompaction {
             return dirty == null
                     ? null
                     : opened.compactions()
-                            .begin(dirty, areAllInSync(assigned.get()), limits, clock.nowMs());
+                            .begin(
+                                    dirty,
+                                    areAllInSync(assigned.get()),
+                                    store.reportsReplicas(),
+                                    limits,
+                                    clock.nowMs());
         });
     }
 

@@ -211,7 +211,7 @@ public final class CompactionSimulation {
         }
         return dirty == null
                 ? null
-                : log.compactions().begin(dirty, mayDropTombstones, limits, nowMs);
+                : log.compactions().begin(dirty, mayDropTombstones, true, limits, nowMs);
     }
 
     /** Nothing from here on may go: it is not replicated, or of an open transaction. */
@@ -359,7 +359,7 @@ public final class CompactionSimulation {
         DirtyPart dirty = log.compactions().due(stableOffset(), nowMs);
         while (dirty != null) {
             var limits = new CompactionLimits(1 << 16, 0.9, IO_BYTES);
-            LogCompaction compaction = log.compactions().begin(dirty, true, limits, nowMs);
+            LogCompaction compaction = log.compactions().begin(dirty, true, true, limits, nowMs);
             while (go(compaction)) {
                 // Each step is another piece of the log.
             }

@@ -59,8 +59,9 @@ public final class KeptRecords implements AutoCloseable {
      * @param keptMs for how long one stays after the compaction that removed what it deletes
      * @param mayGo whether every replica is in sync: one that has missed the tombstone would keep
      *     what it deletes for ever
+     * @param leaveMark whether an {@link ExpiryMark} shows where one went
      */
-    public record Tombstones(long nowMs, long keptMs, boolean mayGo) {}
+    public record Tombstones(long nowMs, long keptMs, boolean mayGo, boolean leaveMark) {}
 
     /**
      * @param keys of the log up to {@code readUpToOffset}
@@ -116,7 +117,7 @@ public final class KeptRecords implements AutoCloseable {
         recordsRead++;
         if (!hasRecords && isDated && isOverdue()) {
             hasChanged = true;
-            hasExpired = true;
+            hasExpired |= tombstones.leaveMark();
             leaveGap();
             return;
         }
@@ -205,7 +206,7 @@ public final class KeptRecords implements AutoCloseable {
         }
         boolean isLast = record.offset() >= keys.offsetOf(KeyHash.of(record));
         boolean expires = isLast && record.valueLength() < 0 && mayDropTombstones;
-        hasExpired |= expires;
+        hasExpired |= expires && tombstones.leaveMark();
         return isLast && !expires;
     }
 

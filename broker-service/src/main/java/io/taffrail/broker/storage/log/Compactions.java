@@ -103,15 +103,24 @@ public final class Compactions {
      * Plans the compaction of what {@link #due} gave in the same turn of the loop.
      *
      * @param mayDropTombstones whether every replica is in sync
+     * @param marksExpiry whether the cluster's level allows an {@code ExpiryMark}
      */
     public LogCompaction begin(
-            DirtyPart dirty, boolean mayDropTombstones, CompactionLimits limits, long nowMs)
+            DirtyPart dirty,
+            boolean mayDropTombstones,
+            boolean marksExpiry,
+            CompactionLimits limits,
+            long nowMs)
             throws IOException {
         List<ClosedSegment> closed = closed();
         closed.removeIf(each -> each.baseOffset() >= dirty.toOffset());
 
         var tombstones =
-                new Tombstones(nowMs, state.config.compaction().tombstoneMs(), mayDropTombstones);
+                new Tombstones(
+                        nowMs,
+                        state.config.compaction().tombstoneMs(),
+                        mayDropTombstones,
+                        marksExpiry);
         return new LogCompaction(
                 new LogCompaction.Plan(
                         state.disk,
