@@ -3,9 +3,11 @@ package io.taffrail.standalone;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.regex.Pattern;
 
 /**
  * What lies in a data folder before the start. Other files may lie there, such as a log that a
@@ -18,6 +20,9 @@ final class UpData {
 
     /** What Kafka has in each of its log directories. */
     private static final String OF_KAFKA = "meta.properties";
+
+    /** Our own log directories have that file too, but Kafka writes the id in Base64. */
+    private static final Pattern OUR_ID = Pattern.compile("(?m)^directory\\.id=[0-9a-f-]{36}$");
 
     private UpData() {}
 
@@ -35,7 +40,7 @@ final class UpData {
                                 .formatted(folder, remedy));
             }
             boolean isOurs = Files.isDirectory(folder.resolve(BROKER));
-            if (!isOurs && Files.exists(folder.resolve(OF_KAFKA))) {
+            if (!isOurs && isOfKafka(folder.resolve(OF_KAFKA))) {
                 throw new IllegalArgumentException(
                         "%s has the logs of a Kafka broker in it, which only that broker can read: %s"
                                 .formatted(folder, remedy));
@@ -43,6 +48,11 @@ final class UpData {
         } catch (IOException e) {
             // Whether anything can be written there is asked next, with a better answer.
         }
+    }
+
+    private static boolean isOfKafka(Path identity) throws IOException {
+        return Files.exists(identity)
+                && !OUR_ID.matcher(Files.readString(identity, StandardCharsets.ISO_8859_1)).find();
     }
 
     private static boolean isInUse(Path lock) throws IOException {

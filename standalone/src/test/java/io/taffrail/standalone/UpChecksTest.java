@@ -44,6 +44,16 @@ class UpChecksTest {
     }
 
     @Test
+    void aLogDirectoryOfOurOwnIsNotTakenForKafkas() throws IOException {
+        Path identity = directory.resolve("meta.properties");
+        Files.writeString(identity, "directory.id=XB8AAAAAQACAAAAAAAAAAQ\n");
+        assertThatThrownBy(() -> require(directory, 0, 0)).hasMessageContaining("a Kafka broker");
+
+        Files.writeString(identity, "directory.id=5c1f0000-0000-4000-8000-000000000001\n");
+        assertThatCode(() -> require(directory, 0, 0)).doesNotThrowAnyException();
+    }
+
+    @Test
     void aFolderWhoseDataAreInUseIsNamedBeforeItsPorts() throws IOException {
         Path lock = Files.createDirectories(directory.resolve("broker")).resolve(".lock");
         try (var port = taken();
