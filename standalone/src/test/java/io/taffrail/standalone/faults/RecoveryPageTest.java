@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -113,7 +114,13 @@ class RecoveryPageTest {
             file.truncate(file.size() / 3);
         }
         start();
-        awaitOffline();
+        try (Admin admin = Admin.create(client())) {
+            // The broker checks a log when it is first used.
+            var end = admin.listOffsets(Map.of(ORDERS, OffsetSpec.latest())).all();
+            awaitOffline();
+            assertThat(end.isDone() && !end.isCompletedExceptionally()).isFalse();
+            admin.close(Duration.ZERO);
+        }
 
         Program election =
                 Program.kafkaTool(
