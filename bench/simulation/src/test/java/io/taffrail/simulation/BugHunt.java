@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,17 @@ public final class BugHunt {
         Constructor<?> ofSeed = type.getConstructor(long.class);
         Method run = type.getMethod("run");
         return new BugHunt(mutant, seed -> run.invoke(ofSeed.newInstance(seed)));
+    }
+
+    /** The same hunt, in which all other seeds pass. */
+    public BugHunt among(LongPredicate seeds) {
+        return new BugHunt(
+                mutant,
+                seed -> {
+                    if (seeds.test(seed)) {
+                        simulation.run(seed);
+                    }
+                });
     }
 
     /**

@@ -9,6 +9,7 @@ import java.lang.classfile.MethodModel;
 import java.lang.classfile.TypeKind;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -20,9 +21,11 @@ public final class MutantLoader extends ClassLoader {
 
     private static final String PROJECT = "io.taffrail.";
 
+    private static final ClassDesc OPTIONAL = ClassDesc.of(Optional.class.getName());
+
     /** What is left of the method. */
     public enum Behaviour {
-        /** Returns, or gives null, 0 or false. */
+        /** Returns, or gives null, an empty optional, 0 or false. */
         NOTHING,
         TRUE,
         /** Gives the first constant of the enum that it returns. */
@@ -108,7 +111,12 @@ public final class MutantLoader extends ClassLoader {
                 switch (TypeKind.from(returned)) {
                     case VOID -> code.return_();
                     case LONG -> code.lconst_0().lreturn();
-                    case REFERENCE -> code.aconst_null().areturn();
+                    case REFERENCE ->
+                            (returned.equals(OPTIONAL)
+                                            ? code.invokestatic(
+                                                    OPTIONAL, "empty", MethodTypeDesc.of(OPTIONAL))
+                                            : code.aconst_null())
+                                    .areturn();
                     default -> code.iconst_0().ireturn();
                 }
             }

@@ -191,7 +191,7 @@ public final class BrokerLife {
                     .fail(
                             new Violation(
                                     "broker %d takes a healthy directory offline: %s",
-                                    id, failed.failure()));
+                                    id, String.valueOf(failed.failure())));
         }
         Partitions here = partitions;
         if (here != null) {

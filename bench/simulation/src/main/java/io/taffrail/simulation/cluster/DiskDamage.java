@@ -70,6 +70,8 @@ public final class DiskDamage {
                         at + BatchHeader.SIZE_BYTES, header.sizeInBytes() - BatchHeader.SIZE_BYTES
                     });
         }
+        // Compaction leaves batches without records.
+        bodies.removeIf(body -> body[1] == 0);
         return bodies;
     }
 }

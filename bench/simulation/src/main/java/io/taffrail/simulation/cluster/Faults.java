@@ -222,7 +222,7 @@ public final class Faults {
 
     /** Whether a fault has begun and not ended yet. */
     public boolean isAnyInProgress() {
-        return underWay > 0;
+        return underWay > 0 || !world.controllers().hasLeader();
     }
 
     /** Nothing is wrong any more. */

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** Reads the simulation's records out of a log. */
-final class LogReading {
+public final class LogReading {
 
     private static final int BYTES_MAX = 1 << 16;
 
@@ -54,7 +54,7 @@ final class LogReading {
     }
 
     /** In a compacted topic it stands in a header, since a tombstone has no value. */
-    private static long valueOf(BatchReader reader) throws CorruptBatchException {
+    public static long valueOf(BatchReader reader) throws CorruptBatchException {
         ByteBuffer value = reader.value();
         long[] found = {value == null ? -1 : value.getLong(value.position())};
         reader.forEachHeader((name, bytes) -> {

@@ -9,10 +9,13 @@ import java.util.Random;
  */
 public final class SimScheduler {
 
+    private static final int EVENTS_AT_ONCE_MAX = 1_000_000;
+
     private final PriorityQueue<Event> queue = new PriorityQueue<>();
     private final Random random;
     private long nowNs;
     private long scheduled;
+    private int eventsAtOnce;
 
     /** The seeded source of every choice that the scheduler makes. */
     public SimScheduler(Random random) {
@@ -79,6 +82,10 @@ public final class SimScheduler {
         Event next = queue.poll();
         if (next == null) {
             return false;
+        }
+        eventsAtOnce = next.atNs == nowNs ? eventsAtOnce + 1 : 0;
+        if (eventsAtOnce > EVENTS_AT_ONCE_MAX) {
+            throw new Violation("a busy loop keeps time from passing");
         }
         nowNs = next.atNs;
         next.action.run();

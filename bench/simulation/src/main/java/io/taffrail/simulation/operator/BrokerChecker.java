@@ -1,0 +1,98 @@
+package io.taffrail.simulation.operator;
+
+import io.taffrail.broker.partition.Partition;
+import io.taffrail.broker.partition.PartitionView;
+import io.taffrail.broker.partition.Partitions;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.simulation.cluster.BrokerLife;
+import io.taffrail.simulation.cluster.SimBroker;
+import io.taffrail.simulation.cluster.SimWorld;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.ToLongFunction;
+
+/** Checks the replicas of one broker, whichever process runs there. */
+final class BrokerChecker {
+
+    private final SimWorld world;
+    private final SimBroker broker;
+    private final ClusterModel model;
+    private final Map<Partition, ReplicaChecker> replicas = new IdentityHashMap<>();
+    private MetadataImage known = MetadataImage.EMPTY;
+
+    /** The broker's image before this instant: partitions get a new one in a later event. */
+    private MetadataImage knownBefore = MetadataImage.EMPTY;
+
+    private long knownSinceNs;
+
+    /** Whether its logs may lack records, or be damaged. */
+    boolean isHarmed;
+
+    BrokerChecker(SimWorld world, SimBroker broker, ClusterModel model) {
+        this.world = world;
+        this.broker = broker;
+        this.model = model;
+    }
+
+    /** Checks the replicas that have changed. Called after each event. */
+    void check() {
+        BrokerLife life = broker.life();
+        Partitions here = life == null ? null : life.partitions();
+        if (life == null || here == null) {
+            return;
+        }
+        long nowNs = world.scheduler().nowNs();
+        if (knownSinceNs < nowNs) {
+            knownBefore = known;
+            knownSinceNs = nowNs;
+        }
+        known = life.link().image();
+        for (Partition replica : here.all()) {
+            ReplicaChecker check = checkOf(replica);
+            if (check.hasChanged()) {
+                run(check);
+            }
+        }
+    }
+
+    private ReplicaChecker checkOf(Partition replica) {
+        return replicas.computeIfAbsent(
+                replica, _ -> new ReplicaChecker(broker.id(), replica, model.of(replica)));
+    }
+
+    private boolean run(ReplicaChecker check) {
+        UUID topicId = check.model().topicId;
+        return check.check(
+                ClusterModel.isCompacted(known, topicId)
+                        || ClusterModel.isCompacted(knownBefore, topicId),
+                isHarmed);
+    }
+
+    /** Whether every replica of the broker is in the ISR, and readable up to that offset. */
+    boolean isInSync(ToLongFunction<PartitionModel> endOffset) {
+        // No short circuit: a read is what opens a log, and what starts its repair.
+        boolean isInSync = broker.isServing();
+        for (PartitionModel each : model.assignedTo(broker.id())) {
+            isInSync &= isInSync(each, endOffset.applyAsLong(each));
+        }
+        return isInSync;
+    }
+
+    private boolean isInSync(PartitionModel partition, long endOffset) {
+        Partition replica = model.replica(broker.id(), partition);
+        if (replica == null) {
+            return false;
+        }
+        var unused = replica.open();
+        PartitionView view = replica.view();
+        ReplicaChecker check = checkOf(replica);
+        check.forget();
+        return run(check)
+                && view != null
+                && partition.image.isr().contains(broker.id())
+                && view.leaderEpoch() == partition.image.leaderEpoch()
+                && view.highWatermark() >= endOffset
+                && view.log().logStartOffset() >= partition.deletedBefore();
+    }
+}

@@ -1,0 +1,82 @@
+package io.taffrail.simulation.operator;
+
+import io.taffrail.simulation.cluster.BrokerLife;
+import io.taffrail.simulation.cluster.Faults;
+import io.taffrail.simulation.cluster.SimBroker;
+import io.taffrail.simulation.cluster.SimWorld;
+import io.taffrail.simulation.cluster.Violation;
+import java.util.Random;
+
+/**
+ * Starts a broker a second time from a copy of its disk. The clone must be rejected while the
+ * original is alive, as far as the active controller can know: no fault may keep the original's
+ * heartbeats from it.
+ */
+final class Cloning {
+
+    private static final long CALM_NS = 1_000_000_000;
+    private static final long CALM_TIMEOUT_MS = 6_000;
+
+    /** Longer than a session, which a clone must not be able to wait out. */
+    private static final long CLONE_MS_MAX = 3_000;
+
+    private final SimWorld world;
+    private final Faults faults;
+    private final Agenda agenda;
+    private final Random random;
+    private boolean isInProgress;
+    private long disturbedAtNs;
+
+    Cloning(SimWorld world, Faults faults, Agenda agenda, Random random) {
+        this.world = world;
+        this.faults = faults;
+        this.agenda = agenda;
+        this.random = random;
+    }
+
+    /** While true, nothing may fail and no broker may be stopped. */
+    boolean isInProgress() {
+        return isInProgress;
+    }
+
+    void begin() {
+        isInProgress = true;
+        disturbedAtNs = world.scheduler().nowNs();
+        agenda.when(this::isCalm, CALM_TIMEOUT_MS, this::startClone);
+    }
+
+    private boolean isCalm() {
+        if (faults.isAnyInProgress()
+                || !agenda.isEmpty()
+                || !world.brokers().stream().allMatch(SimBroker::isServing)) {
+            disturbedAtNs = world.scheduler().nowNs();
+        }
+        return world.scheduler().nowNs() - disturbedAtNs > CALM_NS;
+    }
+
+    private void startClone() {
+        if (!isCalm()) {
+            isInProgress = false;
+            return;
+        }
+        SimBroker original = agenda.anyOf(world.brokers());
+        var clone = new SimBroker(world, original.id(), original.disk()::copy);
+        agenda.note(Action.CLONE, "broker " + original.id());
+        clone.start();
+        agenda.when(
+                () -> isAdmitted(clone),
+                100 + random.nextLong(CLONE_MS_MAX),
+                () -> {
+                    if (isAdmitted(clone)) {
+                        throw new Violation("a clone of broker %d was registered", clone.id());
+                    }
+                    clone.kill();
+                    agenda.when(() -> false, 100, () -> isInProgress = false);
+                });
+    }
+
+    private static boolean isAdmitted(SimBroker clone) {
+        BrokerLife life = clone.life();
+        return life != null && life.link().nodeEpoch() >= 0;
+    }
+}

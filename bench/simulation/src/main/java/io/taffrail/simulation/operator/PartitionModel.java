@@ -1,0 +1,158 @@
+package io.taffrail.simulation.operator;
+
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.simulation.cluster.Values;
+import io.taffrail.simulation.cluster.Violation;
+import io.taffrail.simulation.operator.LogEntry.Kind;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.IntPredicate;
+
+/** What clients have been promised about one partition of one topic id. */
+final class PartitionModel {
+
+    final UUID topicId;
+    final String topic;
+    final int partition;
+
+    /** Is part of every value written here, and of none written elsewhere. */
+    final int writerId;
+
+    /** As the controllers last decided it. */
+    PartitionImage image;
+
+    boolean isDeleted;
+
+    /** The broker that has lost power with unsynced records and not recovered yet, or -1. */
+    int unsyncedBroker = -1;
+
+    /**
+     * Known limit: that broker was elected while every complete replica was down and not eligible.
+     * Nothing is checked from then on, and the operator deletes the topic.
+     */
+    boolean isAbandoned;
+
+    /** Whether the policy of the topic has ever included {@code compact}. */
+    boolean wasCompactable;
+
+    /** The highest epoch in which a leader was seen. */
+    int leaderEpoch;
+
+    /** The highest offset that DeleteRecords was requested with. */
+    long deletableBefore;
+
+    private long deletedBefore;
+    private final List<LogEntry> committed = new ArrayList<>();
+    private final Map<ByteBuffer, List<LogEntry>> byKey = new HashMap<>();
+
+    /** A replica that leaves the ISR stays complete until the next commit or deletion. */
+    private final Set<Integer> completeReplicas = new TreeSet<>();
+
+    PartitionModel(UUID topicId, String topic, PartitionImage image, int writerId) {
+        this.topicId = topicId;
+        this.topic = topic;
+        this.partition = image.partition();
+        this.image = image;
+        this.writerId = writerId;
+    }
+
+    boolean isChecked() {
+        return !isDeleted && !isAbandoned;
+    }
+
+    long endOffset() {
+        return committed.size();
+    }
+
+    /** The highest offset that DeleteRecords was acknowledged with. */
+    long deletedBefore() {
+        return deletedBefore;
+    }
+
+    LogEntry at(long offset) {
+        return committed.get((int) offset);
+    }
+
+    /** The committed records with the key of this one, oldest first. */
+    List<LogEntry> withKeyOf(LogEntry record) {
+        return byKey.getOrDefault(record.key(), List.of());
+    }
+
+    void follow(PartitionImage next, IntPredicate isActive) {
+        isAbandoned |=
+                next.hasLeader()
+                        && !image.hasLeader()
+                        && next.leader() == unsyncedBroker
+                        && completeReplicas.stream()
+                                .filter(id -> id != unsyncedBroker)
+                                .noneMatch(id -> image.isEligible(id) || isActive.test(id));
+        follow(next);
+    }
+
+    private void follow(PartitionImage next) {
+        image = next;
+        completeReplicas.addAll(next.isr());
+        completeReplicas.addAll(next.elr());
+        completeReplicas.retainAll(next.replicas());
+    }
+
+    /** Whether another broker has everything, and no reassignment is about to remove it. */
+    boolean isCompleteWithout(int brokerId) {
+        return !isAbandoned
+                && image.targetReplicas().stream()
+                        .anyMatch(id -> id != brokerId && completeReplicas.contains(id));
+    }
+
+    boolean isOnlyEligible(int brokerId) {
+        return image.isEligible(brokerId) && image.isr().size() + image.elr().size() == 1;
+    }
+
+    /** A leader shows one more entry than any replica before. */
+    void commit(LogEntry entry) {
+        if (entry.kind() != Kind.MARKER && Values.producer(entry.value()) != writerId) {
+            throw new Violation("%s has %s, which was written to another topic", this, entry);
+        }
+        if (entry.offset() != endOffset()) {
+            throw new Violation("%s ends at %d and continues with %s", this, endOffset(), entry);
+        }
+        committed.add(entry);
+        if (entry.kind() == Kind.RECORD) {
+            byKey.computeIfAbsent(entry.key(), _ -> new ArrayList<>()).add(entry);
+        }
+        forgetReplicasOutOfSync();
+    }
+
+    void onAcknowledged(long firstOffset, long[] values) {
+        for (int i = 0; i < values.length; i++) {
+            long offset = firstOffset + i;
+            if (isChecked() && (offset >= endOffset() || at(offset).value() != values[i])) {
+                throw new Violation(
+                        "%s acknowledged %s at offset %d, and it is not there",
+                        this, Values.describe(values[i]), offset);
+            }
+        }
+    }
+
+    void onRecordsDeleted(long beforeOffset) {
+        if (beforeOffset > deletedBefore) {
+            deletedBefore = beforeOffset;
+            forgetReplicasOutOfSync();
+        }
+    }
+
+    private void forgetReplicasOutOfSync() {
+        completeReplicas.clear();
+        follow(image);
+    }
+
+    @Override
+    public String toString() {
+        return "%.12s-%d (%.8s)".formatted(topic, partition, topicId);
+    }
+}

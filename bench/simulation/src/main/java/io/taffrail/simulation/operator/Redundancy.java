@@ -1,0 +1,104 @@
+package io.taffrail.simulation.operator;
+
+import io.taffrail.simulation.cluster.SimBroker;
+import io.taffrail.simulation.cluster.SimWorld;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps one complete replica of every partition, which is the condition of the promises. One broker
+ * at a time may lose records, and no replica is reassigned until that broker has recovered.
+ */
+final class Redundancy {
+
+    private static final long CHECK_NS = 100_000_000;
+
+    /** Longer than the controllers take to decide a command. */
+    private static final long DECISION_NS = 100_000_000;
+
+    private final SimWorld world;
+    private final ClusterModel model;
+    private final List<BrokerChecker> checks;
+    private final Map<PartitionModel, Long> endOffsetsAtHarm = new HashMap<>();
+    private @Nullable BrokerChecker harmed;
+    private long reassigningUntilNs;
+    private boolean mayBeUnsynced;
+
+    Redundancy(SimWorld world, ClusterModel model, List<BrokerChecker> checks) {
+        this.world = world;
+        this.model = model;
+        this.checks = checks;
+    }
+
+    boolean isAnyHarmed() {
+        return harmed != null;
+    }
+
+    /** Whether the broker may lose records now. If so, it counts as harmed until it is in sync. */
+    boolean tryHarm(SimBroker broker) {
+        return tryHarm(broker, each -> each.isCompleteWithout(broker.id()));
+    }
+
+    /** The same for a whole disk, without which the only eligible replica must not start. */
+    boolean tryUnmount(SimBroker broker) {
+        int id = broker.id();
+        return tryHarm(broker, each -> each.isCompleteWithout(id) || each.isOnlyEligible(id));
+    }
+
+    private boolean tryHarm(SimBroker broker, Predicate<PartitionModel> isSafe) {
+        List<PartitionModel> assigned = model.assignedTo(broker.id());
+        if (harmed != null
+                || world.scheduler().nowNs() < reassigningUntilNs
+                || !assigned.stream().allMatch(isSafe)) {
+            return false;
+        }
+        assigned.forEach(each -> endOffsetsAtHarm.put(each, each.endOffset()));
+        harmed = checks.get(broker.id() - 1);
+        harmed.isHarmed = true;
+        awaitRecovery(harmed);
+        return true;
+    }
+
+    private void awaitRecovery(BrokerChecker check) {
+        world.scheduler()
+                .after(
+                        CHECK_NS,
+                        () -> {
+                            if (check.isInSync(each -> endOffsetsAtHarm.getOrDefault(each, 0L))) {
+                                check.isHarmed = false;
+                                harmed = null;
+                                model.existing().forEach(each -> each.unsyncedBroker = -1);
+                            } else {
+                                awaitRecovery(check);
+                            }
+                        });
+    }
+
+    /** Whether a reassignment may be requested now. */
+    boolean tryReassign() {
+        if (harmed == null) {
+            reassigningUntilNs = world.scheduler().nowNs() + DECISION_NS;
+        }
+        return harmed == null;
+    }
+
+    /** From now on a power loss may take acknowledged records from a broker. */
+    void onFlushMessagesRaised() {
+        mayBeUnsynced = true;
+    }
+
+    /** Only kills the process where a power loss could take the last copy of a record. */
+    void losePower(SimBroker broker) {
+        if (!mayBeUnsynced) {
+            broker.crash();
+        } else if (tryHarm(broker)) {
+            model.assignedTo(broker.id()).forEach(each -> each.unsyncedBroker = broker.id());
+            broker.crash();
+        } else {
+            broker.kill();
+        }
+    }
+}
