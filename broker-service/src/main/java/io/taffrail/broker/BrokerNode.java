@@ -368,7 +368,9 @@ public final class BrokerNode implements AutoCloseable {
         if (!beginToClose()) {
             return;
         }
-        ControlledShutdown.take(link, partitions);
+        if (store == null || store.prepareShutdown()) {
+            ControlledShutdown.take(link, partitions);
+        }
         link.close();
         if (door != null) {
             door.close();

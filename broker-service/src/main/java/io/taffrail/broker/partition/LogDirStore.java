@@ -239,6 +239,7 @@ public final class LogDirStore implements LogStore {
             return;
         }
         leaving.remove(name);
+        dirs.directories().forEach(each -> each.moves().forgetMissingLog(name));
         usage.forget(id);
         LogDirectory holder = dirs.holderOf(name);
         if (holder == null || !id.topicId().equals(holder.topicId(name))) {
@@ -353,6 +354,11 @@ public final class LogDirStore implements LogStore {
     @Override
     public long closedSizeBytes(PartitionId id) {
         return usage.closedSizeBytes(id);
+    }
+
+    /** See {@link DoubtLedger#prepareShutdown}. */
+    public boolean prepareShutdown() {
+        return doubts.prepareShutdown();
     }
 
     /** Ends the syncs, so that logs can be closed. Their loops must still run. */

@@ -277,6 +277,10 @@ public final class Partitions {
         byId.put(new ById(topic.id(), image.partition()), created);
         byName.put(new ByName(topic.name(), image.partition()), created);
         loop.execute(created::begin);
+        if (hasCaughtUp && image.leader() == localId && image.replicas().size() > 1) {
+            // Even if no follower fetches: the next start would take a missing log for a lost one.
+            var unused = created.open();
+        }
     }
 
     /** The loop of all partitions that have ever this name. */

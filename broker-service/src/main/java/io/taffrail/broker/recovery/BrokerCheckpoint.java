@@ -25,12 +25,14 @@ import org.jspecify.annotations.Nullable;
  * crashes.
  *
  * @param incarnations the latest processes that used the directory, oldest first
+ * @param stopping those of them that have requested a controlled shutdown
  * @param absent the broker's directories that could not be opened in this run
  * @param topics those whose offsets the other checkpoints hold, which name topics by name alone
  * @param unsynced topics whose records were acknowledged without a sync in this run
  */
 record BrokerCheckpoint(
         List<UUID> incarnations,
+        Set<UUID> stopping,
         Set<UUID> absent,
         Seen seen,
         Set<UUID> topics,
@@ -40,17 +42,23 @@ record BrokerCheckpoint(
     private static final String FILE = "broker-checkpoint";
 
     /** Values of the metadata that only grow. */
-    record Seen(long index, long nodeEpoch, long nextProducerId) {
+    record Seen(long index, long nodeEpoch, long nextProducerId, long timeMs) {
 
         static Seen of(MetadataImage image, int nodeId) {
             NodeImage node = image.node(nodeId);
             return new Seen(
-                    image.appliedIndex(), node == null ? -1 : node.epoch(), image.nextProducerId());
+                    image.appliedIndex(),
+                    node == null ? -1 : node.epoch(),
+                    image.nextProducerId(),
+                    image.recovery().times().lastMs());
         }
 
-        boolean isNewerThan(Seen other) {
+        boolean isMissingFrom(MetadataImage image, int nodeId) {
+            Seen other = of(image, nodeId);
+
             // An operator may have unregistered the node.
             return index > other.index
+                    || (image.hasReplicaReports() && image.recovery().times().lacks(timeMs))
                     || nextProducerId > other.nextProducerId
                     || (other.nodeEpoch >= 0 && nodeEpoch > other.nodeEpoch);
         }
@@ -60,6 +68,7 @@ record BrokerCheckpoint(
     static @Nullable BrokerCheckpoint read(Disk disk, Path directory) throws IOException {
         Path file = directory.resolve(FILE);
         var incarnations = new ArrayList<UUID>();
+        var stopping = new HashSet<UUID>();
         var absent = new HashSet<UUID>();
         var topics = new HashSet<UUID>();
         var unsynced = new HashSet<UUID>();
@@ -70,6 +79,7 @@ record BrokerCheckpoint(
             try {
                 switch (fields[0]) {
                     case "incarnation" -> incarnations.add(UUID.fromString(fields[1]));
+                    case "stopping" -> stopping.add(UUID.fromString(fields[1]));
                     case "absent" -> absent.add(UUID.fromString(fields[1]));
                     case "topic" -> topics.add(UUID.fromString(fields[1]));
                     case "unsynced" -> unsynced.add(UUID.fromString(fields[1]));
@@ -78,7 +88,8 @@ record BrokerCheckpoint(
                                     new Seen(
                                             Long.parseLong(fields[1]),
                                             Long.parseLong(fields[2]),
-                                            Long.parseLong(fields[3]));
+                                            Long.parseLong(fields[3]),
+                                            Long.parseLong(fields[4]));
                     case "doubt" ->
                             doubts.put(
                                     new Key(
@@ -95,13 +106,23 @@ record BrokerCheckpoint(
         }
         return seen == null
                 ? null
-                : new BrokerCheckpoint(incarnations, absent, seen, topics, unsynced, doubts);
+                : new BrokerCheckpoint(
+                        incarnations, stopping, absent, seen, topics, unsynced, doubts);
     }
 
     void write(Disk disk, Path directory) throws IOException {
         var lines = new ArrayList<String>();
-        lines.add("metadata " + seen.index + " " + seen.nodeEpoch + " " + seen.nextProducerId);
+        lines.add(
+                "metadata "
+                        + seen.index
+                        + " "
+                        + seen.nodeEpoch
+                        + " "
+                        + seen.nextProducerId
+                        + " "
+                        + seen.timeMs);
         incarnations.forEach(id -> lines.add("incarnation " + id));
+        new TreeSet<>(stopping).forEach(id -> lines.add("stopping " + id));
         new TreeSet<>(absent).forEach(id -> lines.add("absent " + id));
         new TreeSet<>(topics).forEach(id -> lines.add("topic " + id));
         new TreeSet<>(unsynced).forEach(id -> lines.add("unsynced " + id));
@@ -117,6 +138,19 @@ record BrokerCheckpoint(
                                         + " "
                                         + doubt.committedEnd()));
         Checkpoint.write(disk, directory.resolve(FILE), lines);
+    }
+
+    /** An empty file says that the broker could not write, which a missing one would not. */
+    static void blank(Disk disk, Path directory) throws IOException {
+        try (var file = disk.open(directory.resolve(FILE))) {
+            file.truncate(0);
+            file.sync();
+        }
+        disk.syncDirectory(directory);
+    }
+
+    static boolean isBlank(Disk disk, Path directory) throws IOException {
+        return disk.exists(directory.resolve(FILE)) && disk.size(directory.resolve(FILE)) == 0;
     }
 
     static void delete(Disk disk, Path directory) throws IOException {

@@ -61,14 +61,14 @@ public final class CheckedOpen {
             doubts.raise(key, new Doubt(Condition.INCOMPLETE, had.committedEnd()));
         }
         // After a crash, retention may have deleted more than the checkpoint shows.
-        if (log.recoveryReport().wasClean()
-                && had.startOffset() >= 0
-                && view.logStartOffset() > had.startOffset()) {
+        if (log.recoveryReport().lacksStart()
+                || (log.recoveryReport().wasClean()
+                        && had.startOffset() >= 0
+                        && view.logStartOffset() > had.startOffset())) {
             LOG.error(
-                    "the log in {} starts at offset {}, and had records from {}",
+                    "the log in {} starts at offset {}, and had earlier records",
                     log.directory(),
-                    view.logStartOffset(),
-                    had.startOffset());
+                    view.logStartOffset());
             doubts.raise(key, new Doubt(Condition.DAMAGED, had.committedEnd()));
         }
         return log;

@@ -1,6 +1,7 @@
 package io.taffrail.broker.recovery;
 
 import io.taffrail.broker.recovery.BrokerCheckpoint.Seen;
+import io.taffrail.broker.storage.PartitionName;
 import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.directory.LogDirs;
 import io.taffrail.kernel.disk.Disk;
@@ -8,6 +9,7 @@ import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.RecoveryImage.Key;
+import io.taffrail.kernel.metadata.TopicImage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +44,7 @@ public final class DoubtLedger {
     private final LogDirs dirs;
     private final int nodeId;
     private final List<UUID> incarnations;
+    private final Set<UUID> stopping = new HashSet<>();
     private final Set<UUID> absent = new TreeSet<>();
     private final boolean isMetadataVerified;
     private final Map<Key, Doubt> doubts = new ConcurrentHashMap<>();
@@ -54,13 +58,25 @@ public final class DoubtLedger {
         this.dirs = dirs;
         this.nodeId = check.nodeId;
         this.image = check.image;
-        this.isMetadataVerified = !check.checkpoints.isEmpty() && !check.isMetadataOlder;
+        this.isMetadataVerified =
+                !check.checkpoints.isEmpty()
+                        && !check.isMetadataOlder
+                        && check.checkpoints.values().stream()
+                                .allMatch(each ->
+                                        check.image
+                                                .recovery()
+                                                .times()
+                                                .covers(each.seen().timeMs()));
         this.topics = heldTopics();
         var earlier = new LinkedHashSet<UUID>();
         check.checkpoints.values().forEach(each -> earlier.addAll(each.incarnations()));
         NodeImage registered = image.node(nodeId);
         if (registered != null) {
             earlier.addLast(registered.incarnationId());
+            if (image.recovery().hasShutDown(nodeId)) {
+                stopping.add(registered.incarnationId());
+            }
+
             // Still the broker's, so that an empty directory in their place is recognized.
             registered.logDirectories().stream()
                     .filter(id -> check.absent.contains(id) || check.isUnopened(id, dirs))
@@ -81,10 +97,20 @@ public final class DoubtLedger {
             ledger.doubts.putAll(found.all());
             ledger.write();
         }
-        if (ledger.written == null) {
+        if (!ledger.isEnabled()) {
             ledger.deleteFiles();
+        } else if (ledger.written == null) {
+            ledger.inEach(path -> BrokerCheckpoint.blank(disk, path));
         }
-        dirs.directories().forEach(each -> each.moves().forgetMissingLogs());
+        // A copy that an operator puts back must obey the start offset of the missing log.
+        Predicate<PartitionName> isAwaited =
+                name -> {
+                    TopicImage topic = check.image.topic(name.topic());
+                    Doubt doubt =
+                            topic == null ? null : ledger.of(new Key(topic.id(), name.partition()));
+                    return doubt != null && doubt.committedEnd() > 0 && dirs.holderOf(name) == null;
+                };
+        dirs.directories().forEach(each -> each.moves().forgetMissingLogs(isAwaited.negate()));
         return ledger;
     }
 
@@ -136,6 +162,18 @@ public final class DoubtLedger {
         }
     }
 
+    /**
+     * To be called before a controlled shutdown is requested.
+     *
+     * @return false if no directory could record that, so that it would look like an older copy
+     *     later
+     */
+    public synchronized boolean prepareShutdown() {
+        stopping.add(incarnations.getLast());
+        write();
+        return !isEnabled() || (written != null && dirs.leastUsed() != null);
+    }
+
     /** Writes the offset checkpoints, and then what belongs to them. */
     public void checkpoint(Runnable offsets) {
         Set<UUID> held = heldTopics();
@@ -161,6 +199,7 @@ public final class DoubtLedger {
         var now =
                 new BrokerCheckpoint(
                         incarnations,
+                        Set.copyOf(stopping),
                         absent,
                         Seen.of(image, nodeId),
                         topics,

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +19,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,15 +49,18 @@ public final class StartCheck {
 
     boolean isMetadataOlder;
 
+    private final Disk disk;
     private final Set<String> accepted;
-    private final Map<Path, UUID> ids = new HashMap<>();
+    private final Set<Path> blank = new HashSet<>();
+    private final Map<Path, UUID> ids = new LinkedHashMap<>();
     private final List<Path> unformatted = new ArrayList<>();
     private boolean hasUnusable;
 
-    private StartCheck(int nodeId, MetadataImage image, Set<String> accepted) {
+    private StartCheck(Disk disk, int nodeId, MetadataImage image, Set<String> accepted) {
         this.nodeId = nodeId;
         this.image = image;
         this.accepted = accepted;
+        this.disk = disk;
     }
 
     /**
@@ -69,8 +70,8 @@ public final class StartCheck {
     public static StartCheck run(
             Disk disk, List<Path> paths, int nodeId, MetadataImage image, Set<String> accepted)
             throws IOException {
-        var check = new StartCheck(nodeId, image, accepted);
-        paths.forEach(path -> check.read(disk, path));
+        var check = new StartCheck(disk, nodeId, image, accepted);
+        paths.forEach(check::read);
         check.checkMetadata();
         NodeImage registered = image.node(nodeId);
         if (registered != null) {
@@ -80,7 +81,7 @@ public final class StartCheck {
         return check;
     }
 
-    private void read(Disk disk, Path path) {
+    private void read(Path path) {
         try {
             disk.createDirectories(path);
             // On a failed disk every file seems to be missing, and only a listing reports the
@@ -101,6 +102,10 @@ public final class StartCheck {
             return;
         }
         try {
+            if (BrokerCheckpoint.isBlank(disk, path)) {
+                blank.add(path);
+                return;
+            }
             BrokerCheckpoint checkpoint = BrokerCheckpoint.read(disk, path);
             if (checkpoint != null) {
                 checkpoints.put(path, checkpoint);
@@ -112,11 +117,11 @@ public final class StartCheck {
     }
 
     private void checkMetadata() throws IOException {
-        Seen current = Seen.of(image, nodeId);
+
         Seen newer =
                 checkpoints.values().stream()
                         .map(BrokerCheckpoint::seen)
-                        .filter(seen -> seen.isNewerThan(current))
+                        .filter(seen -> seen.isMissingFrom(image, nodeId))
                         .max(Comparator.comparingLong(Seen::index))
                         .orElse(null);
         if (newer != null) {
@@ -132,16 +137,21 @@ public final class StartCheck {
     private void checkMissingDirectories(NodeImage registered) throws IOException {
         var missing = new TreeSet<>(registered.logDirectories());
         missing.removeAll(ids.values());
-        var lost = missing.stream().filter(id -> !accepted.contains(id.toString())).toList();
+        String token = "disk-" + registered.epoch();
+        List<UUID> lost = accepted.contains(token) ? List.of() : List.copyOf(missing);
         if (!lost.isEmpty() && !unformatted.isEmpty()) {
             List<String> needed =
                     partitions(each ->
-                            each.isEligible(nodeId) && each.isr().size() + each.elr().size() == 1);
+                                    each.isEligible(nodeId)
+                                            && each.isr().size() + each.elr().size() == 1)
+                            .stream()
+                            .filter(name -> !isOnAnotherDisk(name))
+                            .toList();
             // A replaced machine rejoins by itself if other brokers have everything.
             isReplaced = ids.isEmpty() && !hasUnusable && needed.isEmpty();
             if (!isReplaced) {
                 throw rejection(
-                        lost.stream().map(UUID::toString).collect(Collectors.joining(",")),
+                        token,
                         "Log directory %s of broker %d is missing, and %s has no meta.properties%s. Mount the disk."
                                 .formatted(
                                         lost,
@@ -165,11 +175,25 @@ public final class StartCheck {
         }
     }
 
+    private boolean isOnAnotherDisk(String partition) {
+        try {
+            for (Path path : ids.keySet()) {
+                if (disk.exists(path.resolve(partition))) {
+                    return true;
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("cannot look for {}", partition, e);
+        }
+        return false;
+    }
+
     private void checkOlderCopies(NodeImage registered) throws IOException {
         List<String> unreplicated = partitions(each -> each.replicas().equals(List.of(nodeId)));
-        for (Path path : checkpoints.keySet()) {
-            UUID id = ids.get(path);
-            if (id == null
+        for (var entry : ids.entrySet()) {
+            Path path = entry.getKey();
+            UUID id = entry.getValue();
+            if (unverified.contains(path)
                     || isMetadataOlder
                     || isOfLastRun(path, id)
                     || !registered.logDirectories().contains(id)
@@ -203,13 +227,21 @@ public final class StartCheck {
     boolean isOfLastRun(Path path, UUID directoryId) {
         NodeImage registered = image.node(nodeId);
         BrokerCheckpoint checkpoint = checkpoints.get(path);
-        return !unverified.contains(path)
-                && (registered == null
-                        || (registered.logDirectories().contains(directoryId)
-                                && (checkpoint == null
-                                        || checkpoint
-                                                .incarnations()
-                                                .contains(registered.incarnationId()))));
+        if (registered == null || unverified.contains(path)) {
+            return !unverified.contains(path);
+        }
+        if (!registered.logDirectories().contains(directoryId)) {
+            return false;
+        }
+        if (checkpoint == null) {
+            return blank.contains(path) || !image.recovery().hasCheckpoints(nodeId);
+        }
+        // A copy that was taken while the broker ran has its incarnation, but not its shutdown.
+        UUID last = registered.incarnationId();
+        return checkpoint.incarnations().contains(last)
+                && (!image.recovery().hasShutDown(nodeId)
+                        || checkpoints.values().stream()
+                                .anyMatch(each -> each.stopping().contains(last)));
     }
 
     private List<String> partitions(Predicate<PartitionImage> wanted) {

@@ -93,12 +93,8 @@ final class StartDoubts {
     }
 
     private @Nullable Doubt ofHeld(LogDirectory holder, UUID topicId) {
-        // After a controlled shutdown, this may be a copy that was taken while the broker ran.
-        boolean lacksItsShutdown =
-                !holder.wasClean() && check.image.recovery().hasShutDown(check.nodeId);
-        if (check.isMetadataOlder
-                || lacksItsShutdown
-                || !check.isOfLastRun(holder.path(), holder.directoryId())) {
+
+        if (check.isMetadataOlder || !check.isOfLastRun(holder.path(), holder.directoryId())) {
             return new Doubt(Condition.INCOMPLETE, 0);
         }
         BrokerCheckpoint checkpoint = check.checkpoints.get(holder.path());

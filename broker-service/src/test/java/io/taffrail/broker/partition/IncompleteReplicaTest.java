@@ -118,6 +118,56 @@ class IncompleteReplicaTest {
     }
 
     @Test
+    void neitherAFailedStartNorAnUnusedPartitionIsADoubt() throws IOException {
+        sixtyRecords(1, 2);
+        broker.create("unused", 1, 2);
+        broker.stop();
+        Files.delete(data.resolve(".clean-shutdown"));
+        broker.start();
+
+        assertThat(List.of(broker.end("ledger"), broker.end("unused"))).containsExactly(60L, 0L);
+        assertThat(broker.reports).isEmpty();
+    }
+
+    @Test
+    void aCopyThatIsPutBackObeysTheStartOffsetOfTheMissingLog() throws IOException {
+        sixtyRecords(1);
+        RestartedBroker.copy(data.resolve("ledger-0"), root.resolve("copy"));
+        broker.partition("ledger").deleteRecordsBefore(35);
+        broker.stop();
+        RestartedBroker.remove(data.resolve("ledger-0"));
+        broker.start();
+        broker.stop();
+        Files.move(root.resolve("copy"), data.resolve("ledger-0"));
+        broker.start();
+
+        assertThat(broker.partition("ledger").open().join().log().logStartOffset()).isEqualTo(35);
+    }
+
+    @Test
+    void aWrongStartOffsetInTheCheckpointIsReported() throws IOException {
+        sixtyRecords(1, 2);
+        broker.stop();
+        Files.writeString(data.resolve("log-start-offset-checkpoint"), "0\n1\nledger 0 40\n");
+        broker.start();
+
+        assertReported(Condition.DAMAGED, 60, 60);
+    }
+
+    @Test
+    void aFirstSegmentThatIsMissingAfterACrashIsReported() throws IOException {
+        broker.create("ledger", 1, 2);
+        broker.set("ledger", "segment.bytes", "1048576");
+        broker.set("ledger", "flush.messages", "10000");
+        broker.append("ledger", 5_000);
+        broker.crash(root.resolve("scratch"));
+        Files.delete(segment());
+        broker.start();
+
+        assertThat(broker.reports.getLast().log().condition()).isEqualTo(Condition.DAMAGED);
+    }
+
+    @Test
     void anOlderCopyOfTheDirectoryIsReported() throws IOException {
         sixtyRecords(1, 2);
         broker.stop();

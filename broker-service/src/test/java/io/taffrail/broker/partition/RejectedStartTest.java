@@ -3,14 +3,17 @@ package io.taffrail.broker.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.kernel.metadata.ImageCodec;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.ProducerIdsAllocated;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,6 +110,55 @@ class RejectedStartTest {
         broker.image = older.atIndex(older.appliedIndex() + 50);
 
         assertThat(token()).startsWith("metadata-");
+    }
+
+    @Test
+    void metadataThatHasOutgrownWhatTheBrokerSawIsStillAnotherHistory() throws IOException {
+        broker.create("stock", 2);
+        MetadataImage older = broker.image;
+        broker.change(
+                "stock",
+                now ->
+                        now.withReplicas(
+                                List.of(1), List.of(), List.of(), 1, List.of(1), List.of()));
+        broker.append("stock", 3);
+        broker.stop();
+        broker.image = older;
+        IntStream.range(0, 9).forEach(i -> broker.create("later" + i, 2));
+        broker.image = ImageCodec.decodeImage(ByteBuffer.wrap(ImageCodec.encode(broker.image)));
+
+        broker.start(token());
+        assertThat(broker.store.strays()).hasSize(1);
+    }
+
+    @Test
+    void aCopyOfARunningBrokerAndOneFromALowerLevelAreOlderCopies() throws IOException {
+        broker.apply(new FeatureLevelChanged(RulesLevels.FEATURE, (short) 5));
+        broker.create("stock", 1);
+        RestartedBroker.copy(data, root.resolve("level-5"));
+        broker.apply(new FeatureLevelChanged(RulesLevels.FEATURE, (short) 6));
+        RestartedBroker.copy(data, root.resolve("running"));
+        broker.append("stock", 3);
+        broker.stop();
+
+        for (String copy : List.of("level-5", "running")) {
+            RestartedBroker.replace(data, root.resolve(copy));
+            assertThat(token()).as(copy).startsWith("copy-");
+        }
+    }
+
+    @Test
+    void aTokenDoesNotOverrideTheNextLossOfTheSameDisk() throws IOException {
+        broker.create("stock", 1);
+        broker.stop();
+        Files.move(data, root.resolve("away"));
+        String first = token();
+        RestartedBroker.replace(data, root.resolve("away"));
+        broker.start(first);
+        broker.stop();
+        RestartedBroker.remove(data);
+
+        assertThatThrownBy(() -> broker.start(first)).hasMessageContaining("Mount the disk");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
 import io.taffrail.kernel.metadata.MetadataEvent.ClusterCreated;
@@ -56,6 +57,7 @@ final class RestartedBroker {
     private final HandLoop loop = new HandLoop();
     private LogDirs dirs;
     private long nodeEpoch;
+    private long nowMs;
 
     RestartedBroker(Path... directories) {
         paths.addAll(List.of(directories));
@@ -101,6 +103,7 @@ final class RestartedBroker {
     }
 
     void stop() throws IOException {
+        store.prepareShutdown();
         apply(new NodeShutdownBegun(1, nodeEpoch));
         checkpoint();
         partitions.close().join();
@@ -122,7 +125,10 @@ final class RestartedBroker {
     }
 
     void apply(MetadataEvent event) {
-        image = image.evolve(event, image.appliedIndex() + 1);
+        nowMs += 2_000;
+        image =
+                image.evolve(
+                        new MetadataEntry(image.appliedIndex() + 1, nowMs, "test", List.of(event)));
         if (partitions != null) {
             partitions.follow(image);
         }

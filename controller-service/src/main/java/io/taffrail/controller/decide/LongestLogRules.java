@@ -113,8 +113,15 @@ final class LongestLogRules {
                                 readable().map(each -> each.log().committedEnd()),
                                 crashed.stream().map(each -> each.log().endOffset()))
                         .reduce(0L, Math::max);
+        // Its followers would delete what it lacks at its start.
+        boolean areAllDamaged =
+                readable().allMatch(each -> each.log().condition() == Condition.DAMAGED);
         List<ReplicaReported> candidates =
-                readable().filter(each -> each.log().endOffset() >= needed).toList();
+                readable()
+                        .filter(each ->
+                                areAllDamaged || each.log().condition() != Condition.DAMAGED)
+                        .filter(each -> each.log().endOffset() >= needed)
+                        .toList();
         return candidates.stream()
                 .filter(each ->
                         candidates.stream()

@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -310,7 +311,9 @@ public final class BrokerLife {
 
     /** Moves its leaderships to other brokers, closes all logs, and ends. */
     void stop(Runnable onStopped) {
-        link.leave()
+        (store == null || store.prepareShutdown()
+                        ? link.leave()
+                        : CompletableFuture.<Void>completedFuture(null))
                 .thenRun(() -> {
                     link.close();
                     LogDirStore logs = store;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -143,11 +144,10 @@ final class DirectoryCheckpoints {
         }
     }
 
-    /** Forgets the partitions that are not among these. */
-    synchronized void keepOnly(Set<PartitionName> held) {
+    synchronized void forgetAll(Predicate<PartitionName> which) {
         Stream.of(recoveryPoints, logStarts, highWatermarks)
                 .flatMap(offsets -> offsets.keySet().stream())
-                .filter(name -> !held.contains(name))
+                .filter(which)
                 .toList()
                 .forEach(this::forget);
     }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,8 +50,15 @@ public final class LogMoves {
     }
 
     /** Drops the checkpoints of logs that are not here. */
-    public void forgetMissingLogs() {
-        checkpoints.keepOnly(topicIds.keySet());
+    public void forgetMissingLogs(Predicate<PartitionName> which) {
+        checkpoints.forgetAll(name -> !topicIds.containsKey(name) && which.test(name));
+    }
+
+    /** The same for one name. */
+    public void forgetMissingLog(PartitionName partition) {
+        if (!topicIds.containsKey(partition)) {
+            checkpoints.forget(partition);
+        }
     }
 
     BeforeCut beforeCut(PartitionName partition) {

@@ -18,6 +18,9 @@ final class LogListing {
 
     private final LogState state;
 
+    /** Whether segments had just been deleted when the broker stopped. */
+    boolean hadDeleted;
+
     LogListing(LogState state) {
         this.state = state;
     }
@@ -28,6 +31,7 @@ final class LogListing {
         List<String> names = state.disk.list(state.directory);
         var baseOffsets = new TreeSet<Long>();
         for (String name : names) {
+            hadDeleted |= name.endsWith(LogFiles.DELETED);
             if (name.endsWith(LogFiles.DELETED) || name.endsWith(LogFiles.TEMPORARY)) {
                 state.disk.delete(state.directory.resolve(name));
             }

@@ -85,6 +85,14 @@ public final class LogRecovery {
         boolean epochsKnown = listing.loadEpochs();
         Segment first = state.segments.get(0);
         state.logStartOffset = Math.max(start.logStartOffset(), first.baseOffset());
+        // The epochs record the start too. Only a crash right after a deletion leaves them behind.
+        boolean isExplained =
+                !start.isClean()
+                        && (listing.hadDeleted || first.baseOffset() <= start.logStartOffset());
+        boolean lacksStart =
+                state.epochs.size() > 0
+                        && state.logStartOffset > state.epochs.startOffset()
+                        && !isExplained;
         // The epochs may have been written after the log's start moved, and the start itself not.
         state.logStartOffset = Math.max(state.logStartOffset, state.epochs.startOffset());
         if (start.isClean()) {
@@ -120,7 +128,8 @@ public final class LogRecovery {
                 bytesCut,
                 cutAtOffset,
                 indexesRebuilt,
-                missing);
+                missing,
+                lacksStart);
     }
 
     private void rebuildEpochs() throws IOException {

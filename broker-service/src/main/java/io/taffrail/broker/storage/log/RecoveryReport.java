@@ -11,6 +11,7 @@ import java.nio.file.Path;
  * @param indexesRebuilt index files that were missing or wrong
  * @param missingOffsets records that a checkpoint called durable and that are not there; anything
  *     but 0 means that the disk lost what it had promised to keep
+ * @param lacksStart whether the log starts later than its leader epochs say
  */
 public record RecoveryReport(
         Path directory,
@@ -20,7 +21,8 @@ public record RecoveryReport(
         long bytesCut,
         long cutAtOffset,
         int indexesRebuilt,
-        long missingOffsets) {
+        long missingOffsets,
+        boolean lacksStart) {
 
     /** Whether there is nothing worth a line in the log. */
     public boolean isUneventful() {

@@ -119,6 +119,9 @@ final class EventCodec {
                             out.text(deletion.name());
                         });
                 out.numbers(e.stoppedNodes());
+                out.numbers(e.checkpointingNodes());
+                out.number(e.times().lastMs());
+                out.list(e.times().pauses(), out::number);
             }
         }
     }
@@ -153,7 +156,10 @@ final class EventCodec {
                             LogReport.read(in));
             case 23 ->
                     new RecoveryRestored(
-                            in.list(() -> new TopicDeleted(in.uuid(), in.text())), in.numbers());
+                            in.list(() -> new TopicDeleted(in.uuid(), in.text())),
+                            in.numbers(),
+                            in.numbers(),
+                            EntryTimes.of(in.number(), in.list(in::number)));
             default -> throw unknown("event", tag);
         };
     }

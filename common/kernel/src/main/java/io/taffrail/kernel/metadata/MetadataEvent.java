@@ -88,11 +88,16 @@ public sealed interface MetadataEvent {
             implements RecoveryEvent {}
 
     /** Occurs in snapshots only: what earlier events have left in the {@link RecoveryImage}. */
-    record RecoveryRestored(List<TopicDeleted> deletions, List<Integer> stoppedNodes)
+    record RecoveryRestored(
+            List<TopicDeleted> deletions,
+            List<Integer> stoppedNodes,
+            List<Integer> checkpointingNodes,
+            EntryTimes times)
             implements RecoveryEvent {
         public RecoveryRestored {
             deletions = List.copyOf(deletions);
             stoppedNodes = List.copyOf(stoppedNodes);
+            checkpointingNodes = List.copyOf(checkpointingNodes);
         }
     }
 

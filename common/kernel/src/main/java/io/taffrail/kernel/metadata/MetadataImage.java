@@ -184,7 +184,10 @@ public final class MetadataImage {
         for (MetadataEvent event : entry.events()) {
             image = image.evolve(event, entry.index());
         }
-        return image.atIndex(entry.index());
+        // Followers never see an entry without events.
+        return image.with(
+                entry.index(),
+                entry.events().isEmpty() ? recovery : image.recovery.changedAt(entry.timeMs()));
     }
 
     /** The image after that event of the log entry at that index. */
@@ -195,7 +198,7 @@ public final class MetadataImage {
                 index,
                 appliedIndex,
                 event);
-        return evolved(event).with(index, recovery.evolve(event));
+        return evolved(event).with(index, recovery.evolve(event, this));
     }
 
     /** The same content, known to be current up to that index. */

@@ -35,12 +35,19 @@ public final class RecoveryImage {
 
     static final RecoveryImage EMPTY =
             new RecoveryImage(
-                    TreePVector.empty(), HashTreePMap.empty(), TreePSet.empty(), TreePMap.empty());
+                    TreePVector.empty(),
+                    HashTreePMap.empty(),
+                    TreePSet.empty(),
+                    TreePSet.empty(),
+                    EntryTimes.NONE,
+                    TreePMap.empty());
 
     // Oldest first.
     private final PVector<TopicDeleted> deletions;
     private final PMap<UUID, String> deletedNames;
     private final PSet<Integer> stopped;
+    private final PSet<Integer> checkpointing;
+    private final EntryTimes times;
     private final PMap<Key, PMap<Integer, ReplicaReported>> reports;
 
     /** A partition. */
@@ -59,10 +66,14 @@ public final class RecoveryImage {
             PVector<TopicDeleted> deletions,
             PMap<UUID, String> deletedNames,
             PSet<Integer> stopped,
+            PSet<Integer> checkpointing,
+            EntryTimes times,
             PMap<Key, PMap<Integer, ReplicaReported>> reports) {
         this.deletions = deletions;
         this.deletedNames = deletedNames;
         this.stopped = stopped;
+        this.checkpointing = checkpointing;
+        this.times = times;
         this.reports = reports;
     }
 
@@ -81,6 +92,17 @@ public final class RecoveryImage {
         return stopped.contains(nodeId);
     }
 
+    /**
+     * Whether the node has served at this level, so that its directories have a broker checkpoint.
+     */
+    public boolean hasCheckpoints(int nodeId) {
+        return checkpointing.contains(nodeId);
+    }
+
+    public EntryTimes times() {
+        return times;
+    }
+
     /** The partitions that have reports, in a fixed order. */
     public Set<Key> reported() {
         return reports.keySet();
@@ -91,25 +113,47 @@ public final class RecoveryImage {
         return reports.getOrDefault(new Key(topicId, partition), TreePMap.empty());
     }
 
-    RecoveryImage evolve(MetadataEvent event) {
+    RecoveryImage changedAt(long timeMs) {
+        return with(checkpointing, times.after(timeMs));
+    }
+
+    RecoveryImage evolve(MetadataEvent event, MetadataImage before) {
         return switch (event) {
             case TopicDeleted e -> plus(e).withoutReportsOf(e.topicId());
             case PartitionChanged e when e.partition().hasLeader() && !reports.isEmpty() ->
                     with(reports.minus(new Key(e.topicId(), e.partition().partition())));
             case ReplicaReported e -> {
                 var key = new Key(e.topicId(), e.partition());
-                var before = reports.getOrDefault(key, TreePMap.empty());
-                yield with(reports.plus(key, before.plus(e.nodeId(), e)));
+                var earlier = reports.getOrDefault(key, TreePMap.empty());
+                yield with(reports.plus(key, earlier.plus(e.nodeId(), e)));
             }
             case NodeShutdownBegun e -> withStopped(stopped.plus(e.nodeId()));
             case NodeRegistered e -> withStopped(stopped.minus(e.node().id()));
-            case NodeUnfenced e -> withStopped(stopped.minus(e.nodeId()));
-            case NodeUnregistered e -> withStopped(stopped.minus(e.nodeId()));
+            case NodeUnfenced e ->
+                    withStopped(stopped.minus(e.nodeId()))
+                            .with(
+                                    before.hasReplicaReports()
+                                            ? checkpointing.plus(e.nodeId())
+                                            : checkpointing,
+                                    times);
+            case NodeUnregistered e ->
+                    withStopped(stopped.minus(e.nodeId()))
+                            .with(checkpointing.minus(e.nodeId()), times);
             // Controllers that start from a snapshot of a lower level have none.
             case FeatureLevelChanged e when e.level() < RulesLevels.REPLICA_REPORTS ->
-                    with(TreePMap.empty());
+                    with(TreePMap.empty()).with(TreePSet.empty(), times);
+            case FeatureLevelChanged _ ->
+                    with(
+                            checkpointing.plusAll(
+                                    before.nodes().stream()
+                                            .filter(NodeImage::isActive)
+                                            .map(NodeImage::id)
+                                            .toList()),
+                            times);
             case RecoveryRestored e -> {
-                RecoveryImage restored = withStopped(TreePSet.from(e.stoppedNodes()));
+                RecoveryImage restored =
+                        withStopped(TreePSet.from(e.stoppedNodes()))
+                                .with(TreePSet.from(e.checkpointingNodes()), e.times());
                 for (TopicDeleted deletion : e.deletions()) {
                     restored = restored.plus(deletion);
                 }
@@ -122,7 +166,9 @@ public final class RecoveryImage {
     /** The events that make this out of an empty one. */
     List<MetadataEvent> events() {
         var events = new ArrayList<MetadataEvent>();
-        events.add(new RecoveryRestored(deletions, List.copyOf(stopped)));
+        events.add(
+                new RecoveryRestored(
+                        deletions, List.copyOf(stopped), List.copyOf(checkpointing), times));
         reports.values().forEach(ofPartition -> events.addAll(ofPartition.values()));
         return events;
     }
@@ -133,6 +179,8 @@ public final class RecoveryImage {
                 (isFull() ? deletedNames.minus(deletions.getFirst().topicId()) : deletedNames)
                         .plus(deletion.topicId(), deletion.name()),
                 stopped,
+                checkpointing,
+                times,
                 reports);
     }
 
@@ -143,10 +191,17 @@ public final class RecoveryImage {
     }
 
     private RecoveryImage with(PMap<Key, PMap<Integer, ReplicaReported>> newReports) {
-        return new RecoveryImage(deletions, deletedNames, stopped, newReports);
+        return new RecoveryImage(
+                deletions, deletedNames, stopped, checkpointing, times, newReports);
     }
 
     private RecoveryImage withStopped(PSet<Integer> newStopped) {
-        return new RecoveryImage(deletions, deletedNames, newStopped, reports);
+        return new RecoveryImage(
+                deletions, deletedNames, newStopped, checkpointing, times, reports);
+    }
+
+    private RecoveryImage with(PSet<Integer> newCheckpointing, EntryTimes newTimes) {
+        return new RecoveryImage(
+                deletions, deletedNames, stopped, newCheckpointing, newTimes, reports);
     }
 }

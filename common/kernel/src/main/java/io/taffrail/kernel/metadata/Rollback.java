@@ -1,5 +1,6 @@
 package io.taffrail.kernel.metadata;
 
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Recognizes metadata that was restored from an older copy, by values that can only grow. */
@@ -26,6 +27,12 @@ public final class Rollback {
                 known.hasReplicaReports()
                         && current.hasReplicaReports()
                         && !current.recovery().isFull();
+        long lastMs = known.recovery().times().lastMs();
+        if (known.hasReplicaReports()
+                && current.hasReplicaReports()
+                && current.recovery().times().lacks(lastMs)) {
+            return "the change at " + Instant.ofEpochMilli(lastMs);
+        }
         for (TopicImage topic : known.topics()) {
             if (current.topic(topic.id()) == null) {
                 if (knowsDeletions && !current.recovery().wasDeleted(topic.id(), topic.name())) {

@@ -300,7 +300,9 @@ class ImageCodecTest {
                                 LogReport.Condition.DAMAGED, 5, 10, 90, LogReport.UNKNOWN_END)),
                 new MetadataEvent.RecoveryRestored(
                         List.of(new MetadataEvent.TopicDeleted(new UUID(5, 6), "gone")),
-                        List.of(1, 1000)));
+                        List.of(1, 1000),
+                        List.of(2),
+                        EntryTimes.of(9_000, List.of(10L, 9_000L))));
     }
 
     private static NodeImage node(int id) {
