@@ -67,7 +67,14 @@ public final class DoubtLedger {
                                                 .recovery()
                                                 .times()
                                                 .covers(each.seen().timeMs()));
-        this.topics = heldTopics();
+        // The offset files may still describe a deleted topic with the name of a newer one.
+        this.topics =
+                heldTopics().stream()
+                        .filter(id ->
+                                check.checkpoints.isEmpty()
+                                        || check.checkpoints.values().stream()
+                                                .anyMatch(each -> each.topics().contains(id)))
+                        .collect(Collectors.toSet());
         var earlier = new LinkedHashSet<UUID>();
         check.checkpoints.values().forEach(each -> earlier.addAll(each.incarnations()));
         NodeImage registered = image.node(nodeId);
