@@ -95,7 +95,7 @@ final class ReplicaRepair {
             Inspection next = log.inspect(at, TURN_BYTES, view.highWatermark());
             switch (next.finding()) {
                 case MORE -> loop.execute(() -> goOn(next));
-                case DAMAGE -> ask(next, peers());
+                case DAMAGE -> ask(next, peers(), false);
                 case END -> end(log, next);
             }
         } catch (IOException e) {
@@ -132,10 +132,10 @@ final class ReplicaRepair {
         return peers;
     }
 
-    private void ask(Inspection at, Deque<Integer> left) {
+    private void ask(Inspection at, Deque<Integer> left, boolean hasMismatch) {
         Integer peer = left.poll();
         if (peer == null) {
-            rewrite(at);
+            rewrite(at, hasMismatch);
             return;
         }
         // The log may start inside the damaged batch.
@@ -145,18 +145,22 @@ final class ReplicaRepair {
                 .read(peer, id, begunInEpoch, offset)
                 .whenComplete((batches, failure) ->
                         loop.execute(() -> {
+                            boolean hasBatch = batches != null && batches.hasRemaining();
                             if (batches == null || !take(at, batches)) {
-                                ask(at, left);
+                                ask(at, left, hasMismatch || hasBatch);
                             }
                         }));
     }
 
     /** Nothing fits where the damage is: the log is compacted, or the segment is too short. */
-    private void rewrite(Inspection at) {
+    private void rewrite(Inspection at, boolean hasMismatch) {
         Compactions compactions = compactionsOfThisEpoch();
         RewritePlan plan;
         try {
-            plan = compactions == null || peers().isEmpty() ? null : compactions.planRewrite(at);
+            plan =
+                    compactions == null || peers().isEmpty()
+                            ? null
+                            : compactions.planRewrite(at, hasMismatch);
         } catch (IOException e) {
             giveUp("cannot be read: " + e.getMessage());
             return;

@@ -26,9 +26,12 @@ class OperatorSimulationTest {
                 .containsOnlyKeys(Action.values());
     }
 
-    /** Seeds that found a revived key, and a truncated segment that was compacted. */
+    /**
+     * In order: a revived key, a truncated segment that was compacted, a repair that never ended,
+     * and the offsets of a deleted topic that kept its successor offline.
+     */
     @ParameterizedTest
-    @ValueSource(longs = {41, 291})
+    @ValueSource(longs = {41, 291, 3073, 3921})
     void aSeedThatFoundAFaultPasses(long seed) {
         runSeeds(seed, 1);
     }

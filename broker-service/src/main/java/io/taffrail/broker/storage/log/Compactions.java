@@ -165,11 +165,17 @@ public final class Compactions {
     /**
      * Begins to plan a repair that replaces whole segments, and cancels a running compaction.
      *
+     * @param hasMismatch whether another replica has a batch there that does not fit
      * @return null where the log is not compacted and the damaged batch can be replaced in place
      */
-    public @Nullable RewritePlan planRewrite(Inspection damage) throws IOException {
+    public @Nullable RewritePlan planRewrite(Inspection damage, boolean hasMismatch)
+            throws IOException {
         if (!state.mayBeCompacted() && !new SegmentRepair(state).endsEarly(damage)) {
-            return null;
+            if (!hasMismatch) {
+                return null;
+            }
+            // One of the replicas was compacted under an earlier policy.
+            state.compacted = Compacted.IN_PART;
         }
         state.generation.incrementAndGet();
         return new RewritePlan(state, damage, cancellation());

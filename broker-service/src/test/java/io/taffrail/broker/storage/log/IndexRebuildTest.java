@@ -116,7 +116,7 @@ class IndexRebuildTest {
         Compactions compactions = at.open(true).compactions();
         assertThat(CommittedRecords.from(at.log.view(), 0, 300)).isEqualTo(committed);
         var beyondTheFile = new Inspection(0, 1 << 20, 0, Inspection.Finding.DAMAGE);
-        RewritePlan plan = compactions.planRewrite(beyondTheFile);
+        RewritePlan plan = compactions.planRewrite(beyondTheFile, false);
         assertThat(plan.search(1_000)).isTrue();
         SegmentRewrite rewrite = compactions.rewrite(compactions.toRewrite(plan).getFirst());
         rewrite.add(KeyedLogs.fetch(at.log, 0));
