@@ -171,6 +171,13 @@ final class FollowerAppends {
         if (bytes > 0) {
             AppendResult result = log.appendAsFollower(records.batches(), clock.nowMs());
             if (result instanceof AppendResult.Refused refused) {
+                LogView view = log.view();
+                if (view.endOffset() == records.logStartOffset()
+                        && view.logStartOffset() < view.endOffset()
+                        && log.failure() == null) {
+                    // The leader's first batch may overlap records here, all of which are deleted.
+                    restartAt(log, records.logStartOffset());
+                }
                 tryLater(log, refused.rejected().message(), done);
                 return;
             }
