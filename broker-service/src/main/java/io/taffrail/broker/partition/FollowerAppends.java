@@ -47,6 +47,11 @@ final class FollowerAppends {
     /** Decides about a truncation below the high watermark. */
     interface CommittedRecords {
         boolean mayDrop(long fromOffset, long highWatermark) throws IOException;
+
+        /** The same where they are damaged here, and the leader has them. */
+        default boolean mayDropDamaged() {
+            return true;
+        }
     }
 
     /** A caller that is told how far the log goes, once that much of it is on the disk. */
@@ -140,8 +145,8 @@ final class FollowerAppends {
                 case LeaderAnswer.Refused refused ->
                         tryLater(log, refused.reason().message(), done);
             }
-        } catch (LeaderLacksRecords e) {
-            tryLater(log, "the leader lacks committed records", done);
+        } catch (MustKeepRecords e) {
+            tryLater(log, "the truncation would drop committed records", done);
         } catch (IOException e) {
             LOG.error("{} cannot follow its leader", id, e);
             tryLater(log, String.valueOf(e.getMessage()), done);
@@ -214,6 +219,9 @@ final class FollowerAppends {
                 Divergence.truncationOffset(
                         leaders, new EpochEnd(own.epoch(), own.endOffset()), view.endOffset());
         protectCommitted(view, offset);
+        if (log.isDamagedBefore(offset) && !committed.mayDropDamaged()) {
+            throw new MustKeepRecords();
+        }
         LOG.info(
                 "{} cuts its log from {} back to {}: its leader's epoch {} ends at {}",
                 id,
@@ -243,11 +251,11 @@ final class FollowerAppends {
     private void protectCommitted(LogView view, long truncationOffset) throws IOException {
         long from = Math.max(truncationOffset, view.logStartOffset());
         if (from < highWatermark && !committed.mayDrop(from, highWatermark)) {
-            throw new LeaderLacksRecords();
+            throw new MustKeepRecords();
         }
     }
 
-    private static final class LeaderLacksRecords extends IOException {
+    private static final class MustKeepRecords extends IOException {
         private static final long serialVersionUID = 1L;
     }
 }

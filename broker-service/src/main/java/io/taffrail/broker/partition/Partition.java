@@ -74,8 +74,7 @@ public final class Partition {
                 new PartitionParts(
                         id, ports, loop, published, () -> log, () -> assigned, upkeep::afterChange);
         this.check = new ReplicaCheck(parts, () -> this.config, this::onDoubtResolved);
-        this.following =
-                new FollowerAppends(id, ports.clock(), flush, traffic, check::mayDropCommitted);
+        this.following = new FollowerAppends(id, ports.clock(), flush, traffic, check);
         this.replicating =
                 new Following(
                         loop,

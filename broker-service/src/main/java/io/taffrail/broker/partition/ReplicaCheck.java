@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * replica in doubt stays closed and is reported until it is out of the ISR and ELR under a leader,
  * or has been elected in spite of its report. On the partition's loop.
  */
-final class ReplicaCheck {
+final class ReplicaCheck implements FollowerAppends.CommittedRecords {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaCheck.class);
     private static final long RETRY_MS = 250;
@@ -231,7 +231,8 @@ final class ReplicaCheck {
      *
      * @return whether the log may be truncated
      */
-    boolean mayDropCommitted(long fromOffset, long highWatermark) throws IOException {
+    @Override
+    public boolean mayDrop(long fromOffset, long highWatermark) throws IOException {
         PartitionImage now = assigned.get();
         String why =
                 "broker %d leads %s without its committed offsets %d to %d"
@@ -253,6 +254,17 @@ final class ReplicaCheck {
             send(now, LogReport.of(Condition.AHEAD_OF_LEADER));
         }
         return false;
+    }
+
+    /** A replica must leave the ISR and ELR before it gets shorter. */
+    @Override
+    public boolean mayDropDamaged() {
+        PartitionImage now = assigned.get();
+        boolean mustLeave = now.isEligible(ports.localId()) && ports.store().reportsReplicas();
+        if (mustLeave && !isSending) {
+            send(now, LogReport.of(Condition.UNAVAILABLE));
+        }
+        return !mustLeave;
     }
 
     /** The partition is no longer on this broker. */

@@ -79,7 +79,7 @@ public final class BrokerLife {
     private final PauseDetector pauseDetector;
     private final LastContacts contacts =
             new LastContacts(new DeposedLeaderRule(SESSION_MS, SILENCE_MAX_MS), BEAT_MS);
-    private final long syncNsMax;
+    private long syncNsMax;
 
     private @Nullable LogDirStore store;
     private @Nullable Partitions partitions;
@@ -128,6 +128,11 @@ public final class BrokerLife {
         return partitions;
     }
 
+    /** The disk is fast again. */
+    void syncWithin(long nanosMax) {
+        syncNsMax = nanosMax;
+    }
+
     void start() {
         link.discover(this::open);
     }
@@ -151,7 +156,8 @@ public final class BrokerLife {
                             dirs,
                             DoubtLedger.begin(disk, dirs, check, incarnationId),
                             directory ->
-                                    new SimSyncs(directory, process, world.random(), syncNsMax));
+                                    new SimSyncs(
+                                            directory, process, world.random(), () -> syncNsMax));
         } catch (IOException e) {
             LOG.info("broker {} cannot start: {}", id, e.getMessage());
             process.kill();

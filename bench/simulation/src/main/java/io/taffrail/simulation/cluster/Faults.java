@@ -232,6 +232,10 @@ public final class Faults {
         for (SimBroker broker : world.brokers()) {
             broker.clock().skew(0);
             broker.slowDisk(3 * MS);
+            BrokerLife life = broker.life();
+            if (life != null) {
+                life.syncWithin(3 * MS);
+            }
             broker.resume();
             broker.start();
         }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.LongSupplier;
 
 /** The syncs of a log directory on a simulated disk. They take a while, during which logs grow. */
 final class SimSyncs implements LogSyncs {
@@ -17,7 +18,7 @@ final class SimSyncs implements LogSyncs {
     private final Journal journal;
     private final SimProcess process;
     private final Random random;
-    private final long syncNsMax;
+    private final LongSupplier syncNsMax;
 
     private final List<Job> jobs = new ArrayList<>();
 
@@ -25,7 +26,7 @@ final class SimSyncs implements LogSyncs {
 
     private record Job(PartitionLog log, Loop loop, SyncTask task, Runnable onSynced) {}
 
-    SimSyncs(LogDirectory directory, SimProcess process, Random random, long syncNsMax) {
+    SimSyncs(LogDirectory directory, SimProcess process, Random random, LongSupplier syncNsMax) {
 
         this.journal = directory.journal();
         this.process = process;
@@ -40,7 +41,7 @@ final class SimSyncs implements LogSyncs {
         if (task != null) {
             var job = new Job(log, loop, task, onSynced);
             jobs.add(job);
-            process.after(1 + random.nextLong(syncNsMax), () -> run(job));
+            process.after(1 + random.nextLong(syncNsMax.getAsLong()), () -> run(job));
         }
     }
 

@@ -28,10 +28,11 @@ class OperatorSimulationTest {
 
     /**
      * In order: a revived key, a truncated segment that was compacted, a repair that never ended,
-     * and the offsets of a deleted topic that kept its successor offline.
+     * the offsets of a deleted topic that kept its successor offline, a truncation that met damage,
+     * and an abort behind damage.
      */
     @ParameterizedTest
-    @ValueSource(longs = {41, 291, 3073, 3921})
+    @ValueSource(longs = {41, 291, 3073, 3921, 4548, 12800})
     void aSeedThatFoundAFaultPasses(long seed) {
         runSeeds(seed, 1);
     }

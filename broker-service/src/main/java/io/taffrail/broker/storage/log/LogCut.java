@@ -33,6 +33,13 @@ final class LogCut {
 
     /** Drops what {@link PartitionLog#truncateTo} says. */
     void truncateTo(long offset, long nowMs) throws IOException {
+        if (offset >= state.endOffset) {
+            // An epoch in which this log led without a record says nothing, and its leader knows
+            // nothing of it: with it, the logs would never be found to agree.
+            state.epochs = state.epochs.truncatedTo(state.endOffset);
+            return;
+        }
+        state.isTouched = true;
         sync.beforeCut();
         beforeCut.lowerRecoveryPoint(recoveryPointAfterCut(offset));
         state.compacted = state.compacted.cutTo(offset);
@@ -49,11 +56,7 @@ final class LogCut {
 
     /** A batch that holds the offset goes as a whole, so its beginning is what counts. */
     private long recoveryPointAfterCut(long offset) {
-        Segment segment = state.segments.get(0);
-        for (Segment each : state.segments) {
-            segment = each.baseOffset() < offset ? each : segment;
-        }
-        return Math.min(state.syncedOffset, segment.baseOffset());
+        return Math.min(state.syncedOffset, segmentBefore(offset).baseOffset());
     }
 
     private void cutSegments(long offset, long nowMs) throws IOException {
@@ -62,18 +65,46 @@ final class LogCut {
         }
         Segment segment = state.active();
         segment.recomputeMaxTimestamp();
-        BatchScanner scanner = segment.scanFrom(offset, segment.sizeBytes());
-        long end = Math.max(segment.baseOffset(), Math.min(offset, state.endOffset));
-        while (scanner.next()) {
-            if (scanner.header().lastOffset() >= offset) {
-                end = Math.min(offset, scanner.header().baseOffset());
-                segment.truncate(scanner.position(), end);
-                break;
-            }
+        Boundary boundary = boundaryBefore(segment, offset);
+        long end = boundary.offset();
+        if (boundary.position() < segment.sizeBytes()) {
+            segment.truncate(boundary.position(), end);
         }
-        scanner.throwIfFaulty();
         state.unsyncedSealed.remove(segment);
         state.endOffset = end;
+    }
+
+    /**
+     * @param isDamage whether the segment is damaged or ends there, before the offset that was
+     *     wanted
+     */
+    private record Boundary(long position, long offset, boolean isDamage) {}
+
+    private static Boundary boundaryBefore(Segment segment, long offset) throws IOException {
+        BatchScanner scanner = segment.scanFrom(segment.baseOffset(), segment.sizeBytes());
+        long position = 0;
+        long end = segment.baseOffset();
+        while (end < offset && scanner.next()) {
+            if (scanner.header().lastOffset() >= offset) {
+                return new Boundary(position, end, false);
+            }
+            position = scanner.nextPosition();
+            end = scanner.header().nextOffset();
+        }
+        return new Boundary(position, end, end < offset);
+    }
+
+    /** Whether a truncation would meet damage first, and drop the records from there on. */
+    boolean isDamagedBefore(long offset) throws IOException {
+        return offset < state.endOffset && boundaryBefore(segmentBefore(offset), offset).isDamage();
+    }
+
+    private Segment segmentBefore(long offset) {
+        Segment segment = state.segments.get(0);
+        for (Segment each : state.segments) {
+            segment = each.baseOffset() < offset ? each : segment;
+        }
+        return segment;
     }
 
     /** Drops every record; the next one gets the offset. */

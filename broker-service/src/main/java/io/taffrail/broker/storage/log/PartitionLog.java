@@ -257,16 +257,13 @@ public final class PartitionLog {
      * where that batch began.
      */
     public void truncateTo(long offset, long nowMs) throws IOException {
-        if (offset >= state.endOffset) {
-            // An epoch in which this log led without a record says nothing, and its leader knows
-            // nothing of it: with it, the logs would never be found to agree.
-            state.epochs = state.epochs.truncatedTo(state.endOffset);
-            publish();
-            return;
-        }
-        state.isTouched = true;
         guarded(() -> cut.truncateTo(offset, nowMs));
         publish();
+    }
+
+    /** Whether {@link #truncateTo} would meet damage first, and drop the records from there on. */
+    public boolean isDamagedBefore(long offset) throws IOException {
+        return cut.isDamagedBefore(offset);
     }
 
     /**

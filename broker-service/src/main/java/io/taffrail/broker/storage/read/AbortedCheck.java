@@ -69,13 +69,7 @@ public final class AbortedCheck {
             return null;
         }
         var ended = new ArrayList<Ended>();
-        long decidedUpTo;
-        try {
-            decidedUpTo = scan(view, from, toOffset, ended);
-        } catch (DamagedLogException e) {
-            // The reader that reaches the damage reports it; until then only the index can tell.
-            return null;
-        }
+        long decidedUpTo = scan(view, from, toOffset, ended);
         long comparedUpTo = Math.max(toOffset, decidedUpTo);
         if (agree(ended, view.indexedBetween(from, comparedUpTo), comparedUpTo)) {
             verified.add(fromOffset, decidedUpTo);
@@ -104,35 +98,42 @@ public final class AbortedCheck {
         var open = new LinkedHashMap<Long, Long>();
         long next = fromOffset;
         long trackedUpTo = fromOffset;
-        while ((next < toOffset || !open.isEmpty() && open.firstEntry().getValue() < toOffset)
-                && view.read(next, READ_BYTES, Long.MAX_VALUE, true) instanceof LogSlice slice
-                && slice.file() instanceof AppendFile file) {
-            var scanner =
-                    new BatchScanner(
-                            file, slice.position(), slice.position() + slice.sizeInBytes(), 0);
-            BatchHeader header = scanner.header();
-            while (scanner.next()) {
-                boolean isTracked = next < toOffset || ended.size() < AHEAD_MAX;
-                next = header.nextOffset();
-                trackedUpTo = isTracked ? next : trackedUpTo;
-                if (header.isControl()) {
-                    TransactionMarker marker = scanner.marker();
-                    Long first = marker == null ? null : open.remove(header.producerId());
-                    if (marker != null && first != null) {
-                        ended.add(
-                                new Ended(
-                                        header.producerId(),
-                                        first,
-                                        header.baseOffset(),
-                                        !marker.isCommit()));
+        try {
+            while ((next < toOffset || !open.isEmpty() && open.firstEntry().getValue() < toOffset)
+                    && view.read(next, READ_BYTES, Long.MAX_VALUE, true) instanceof LogSlice slice
+                    && slice.file() instanceof AppendFile file) {
+                var scanner =
+                        new BatchScanner(
+                                file, slice.position(), slice.position() + slice.sizeInBytes(), 0);
+                BatchHeader header = scanner.header();
+                while (scanner.next()) {
+                    boolean isTracked = next < toOffset || ended.size() < AHEAD_MAX;
+                    next = header.nextOffset();
+                    trackedUpTo = isTracked ? next : trackedUpTo;
+                    if (header.isControl()) {
+                        TransactionMarker marker = scanner.marker();
+                        Long first = marker == null ? null : open.remove(header.producerId());
+                        if (marker != null && first != null) {
+                            ended.add(
+                                    new Ended(
+                                            header.producerId(),
+                                            first,
+                                            header.baseOffset(),
+                                            !marker.isCommit()));
+                        }
+                    } else if (isTracked
+                            && header.isTransactional()
+                            && header.baseOffset() >= cleanOffset(view)) {
+                        open.putIfAbsent(header.producerId(), header.baseOffset());
                     }
-                } else if (isTracked
-                        && header.isTransactional()
-                        && header.baseOffset() >= cleanOffset(view)) {
-                    open.putIfAbsent(header.producerId(), header.baseOffset());
                 }
+                scanner.throwIfFaulty();
             }
-            scanner.throwIfFaulty();
+        } catch (DamagedLogException e) {
+            // The outcome of an open transaction is behind the damage, and the index may be wrong.
+            if (!open.isEmpty()) {
+                throw e;
+            }
         }
         return open.isEmpty() ? trackedUpTo : open.firstEntry().getValue();
     }

@@ -1,6 +1,5 @@
 package io.taffrail.kernel.metadata;
 
-import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Recognizes metadata that was restored from an older copy, by values that can only grow. */
@@ -31,7 +30,7 @@ public final class Rollback {
         if (known.hasReplicaReports()
                 && current.hasReplicaReports()
                 && current.recovery().times().lacks(lastMs)) {
-            return "the change at " + Instant.ofEpochMilli(lastMs);
+            return "the change at " + lastMs + " ms since 1970";
         }
         for (TopicImage topic : known.topics()) {
             if (current.topic(topic.id()) == null) {
