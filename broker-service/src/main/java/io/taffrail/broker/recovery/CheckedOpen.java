@@ -40,8 +40,13 @@ public final class CheckedOpen {
         PartitionLog log = null;
         while (log == null) {
             try {
-                log = directory.openLog(name, topicId, config, validator);
+                PartitionLog opened = directory.openLog(name, topicId, config, validator);
+                // Only committed records can be repaired from another replica.
+                opened.view().checkSegmentEnds(had.committedEnd());
+                log = opened;
             } catch (DamagedLogException damage) {
+                directory.closeLog(name);
+
                 // Each attempt reads further back, and can find earlier damage.
                 if (damage.segmentBaseOffset() >= salvagedFrom) {
                     throw damage;

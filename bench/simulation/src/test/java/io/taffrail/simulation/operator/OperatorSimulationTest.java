@@ -29,10 +29,11 @@ class OperatorSimulationTest {
     /**
      * In order: a revived key, a truncated segment that was compacted, a repair that never ended,
      * the offsets of a deleted topic that kept its successor offline, a truncation that met damage,
-     * and an abort behind damage.
+     * an abort behind damage, a gap that no other replica could fill, and a damaged record that
+     * cost all later ones.
      */
     @ParameterizedTest
-    @ValueSource(longs = {41, 291, 3073, 3921, 4548, 12800})
+    @ValueSource(longs = {41, 291, 3073, 3921, 4548, 12800, 101095, 103494})
     void aSeedThatFoundAFaultPasses(long seed) {
         runSeeds(seed, 1);
     }

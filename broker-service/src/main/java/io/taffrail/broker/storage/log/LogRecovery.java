@@ -276,7 +276,9 @@ public final class LogRecovery {
                 segment.file().truncate(scanner.position());
                 return end;
             }
-            fault = mayCut ? findFault(segment, scanner) : null;
+            // A damaged batch that was durable is no torn write: its first reader has it repaired.
+            boolean mayBeTorn = mayCut && header.nextOffset() > start.recoveryPoint();
+            fault = mayBeTorn ? findFault(segment, scanner) : null;
             if (fault == null) {
                 end = header.nextOffset();
                 if (mayCut) {

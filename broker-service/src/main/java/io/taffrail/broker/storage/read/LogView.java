@@ -334,6 +334,15 @@ public final class LogView {
         return end;
     }
 
+    /** Throws if a closed segment with records after the offset ends before the next one begins. */
+    public void checkSegmentEnds(long fromOffset) throws IOException {
+        for (int slot = slotOf(Math.max(fromOffset, logStartOffset));
+                slot + 1 < segments.length;
+                slot++) {
+            segments[slot].checkEnd(endOffsetOf(slot));
+        }
+    }
+
     /** The segment that holds the offset. */
     int slotOf(long offset) {
         int low = 0;

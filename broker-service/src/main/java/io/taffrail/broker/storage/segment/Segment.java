@@ -1,5 +1,6 @@
 package io.taffrail.broker.storage.segment;
 
+import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.kernel.disk.AppendFile;
 import io.taffrail.kernel.disk.Disk;
@@ -276,6 +277,18 @@ public final class Segment {
     /** A walk that starts at or before the batch which holds the offset. */
     public BatchScanner scanFrom(long offset, long endPosition) throws IOException {
         return scanAt(offsetIndex.positionAtOrBefore(offset), offset, endPosition);
+    }
+
+    /** Throws unless the batches reach that offset. */
+    public void checkEnd(long endOffset) throws IOException {
+        BatchScanner scanner = scanFrom(endOffset - 1, sizeBytes);
+        long end = baseOffset;
+        while (scanner.next()) {
+            end = scanner.header().nextOffset();
+        }
+        if (end < endOffset) {
+            throw new DamagedLogException(file().path(), sizeBytes, end, "the segment ends early");
+        }
     }
 
     /** An offset behind all batches before that byte, or -1 when only the end is known to be. */

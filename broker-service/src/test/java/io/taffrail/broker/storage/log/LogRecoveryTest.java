@@ -75,10 +75,13 @@ class LogRecoveryTest {
         flip(FIRST + ".log", size - 20);
         at.recoveryPoint = 5;
 
-        assertThatThrownBy(at::open)
+        at.open();
+
+        assertThat(at.log.view().endOffset()).isEqualTo(5);
+        assertThatThrownBy(() -> at.log.view().read(4, 1 << 20, 5, true))
                 .isInstanceOf(DamagedLogException.class)
                 .hasMessageContaining(FIRST + ".log")
-                .hasMessageContaining("offset 4");
+                .hasMessageContaining("byte " + size / 5 * 4);
         assertThat(Files.size(at.file(FIRST + ".log"))).isEqualTo(size);
     }
 
