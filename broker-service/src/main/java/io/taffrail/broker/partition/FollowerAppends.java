@@ -230,6 +230,10 @@ final class FollowerAppends {
                 leaders.epoch(),
                 leaders.endOffset());
         log.truncateTo(offset, clock.nowMs());
+        if (log.view().endOffset() < Math.min(offset, highWatermark)) {
+            // It has met damage on the way, and must not stay eligible.
+            var unused = committed.mayDropDamaged();
+        }
         highWatermark = Math.min(highWatermark, log.view().endOffset());
     }
 

@@ -58,8 +58,10 @@ sealed interface LogFate {
                             + id.topicId()
                             + " nor records its deletion");
         }
+        // From level 6 on, a follower learns from an ExpiryMark that it has missed tombstones.
         boolean isOutdated =
                 mayBeOutdated
+                        && !image.hasReplicaReports()
                         && partition.addingReplicas().contains(localId)
                         && !partition.isEligible(localId);
         if (partition.hasReplica(localId) && !isOutdated) {

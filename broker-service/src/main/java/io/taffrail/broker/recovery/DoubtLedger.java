@@ -103,6 +103,7 @@ public final class DoubtLedger {
         if (ledger.isEnabled()) {
             ledger.doubts.putAll(found.all());
             ledger.write();
+            ledger.excludeFailedDirectories();
         }
         if (!ledger.isEnabled()) {
             ledger.deleteFiles();
@@ -121,6 +122,21 @@ public final class DoubtLedger {
         return ledger;
     }
 
+    /**
+     * A directory that lacks this run's incarnation would pass for an older copy at the next start.
+     */
+    private void excludeFailedDirectories() throws IOException {
+        if (dirs.leastUsed() == null) {
+            throw new IOException(
+                    "No log directory can be written. Repair the disk.",
+                    dirs.directories().getFirst().failure());
+        }
+        dirs.directories().stream()
+                .filter(LogDirectory::isOffline)
+                .forEach(each -> absent.add(each.directoryId()));
+        write();
+    }
+
     public boolean isEnabled() {
         return image.hasReplicaReports();
     }
@@ -135,6 +151,7 @@ public final class DoubtLedger {
         return Stream.concat(
                         dirs.directories().stream().map(LogDirectory::directoryId),
                         isEnabled() ? absent.stream() : Stream.empty())
+                .distinct()
                 .toList();
     }
 

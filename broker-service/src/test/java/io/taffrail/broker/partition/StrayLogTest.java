@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.broker.storage.directory.StrayLog;
 import io.taffrail.kernel.metadata.ImageCodec;
+import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -59,7 +61,8 @@ class StrayLogTest {
     }
 
     @Test
-    void aCompactedReplicaThatWasMovedAwayAndBackStartsEmpty() throws IOException {
+    void belowLevelSixACompactedReplicaThatWasMovedAwayAndBackStartsEmpty() throws IOException {
+        broker.apply(new MetadataEvent.FeatureLevelChanged(RulesLevels.FEATURE, (short) 5));
         broker.create("visits", 1, 2);
         broker.append("visits", 2);
         broker.stop();

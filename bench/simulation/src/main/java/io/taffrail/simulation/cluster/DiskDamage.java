@@ -62,7 +62,8 @@ public final class DiskDamage {
         }
         var header = new BatchHeader();
         for (int at = 0; at + BatchHeader.SIZE_BYTES <= all.limit(); at += header.sizeInBytes()) {
-            if (header.wrap(all, at).nextOffset() > upToOffset) {
+            if (header.wrap(all, at).nextOffset() > upToOffset
+                    || at + header.sizeInBytes() > all.limit()) {
                 break;
             }
             bodies.add(

@@ -32,7 +32,7 @@ class OperatorPlantedBugsTest {
         "an unmounted disk counts as a new one, EMPTY_DIRECTORY, broker.recovery.StartCheck, checkMissingDirectories, NOTHING",
         "a truncated log leads, TRUNCATED_SEGMENT, broker.recovery.DoubtLedger, raise, NOTHING",
         "a log that cannot be opened stays so, TRUNCATED_SEGMENT, broker.storage.directory.LogMoves, salvage, NOTHING",
-        "a follower rejects the batch that holds the log start, DELETE_RECORDS, broker.storage.log.PartitionLog, appendAcrossStart, NOTHING",
+        "a follower rejects the batch that holds the log start, DELETE_RECORDS, broker.storage.log.LogCut, appendAcrossStart, NOTHING",
         "a missing index of aborted transactions is trusted, DELETED_INDEXES, broker.storage.read.AbortedCheck, correction, NOTHING",
         "DeleteRecords does not wait for followers, DELETE_RECORDS, broker.replication.LeaderState, isStartReplicated, TRUE",
         "compaction outlives its policy, CLEANUP_POLICY, broker.storage.compact.LogCompaction, isCancelled, NOTHING",

@@ -29,11 +29,12 @@ class OperatorSimulationTest {
     /**
      * In order: a revived key, a truncated segment that was compacted, a repair that never ended,
      * the offsets of a deleted topic that kept its successor offline, a truncation that met damage,
-     * an abort behind damage, a gap that no other replica could fill, and a damaged record that
-     * cost all later ones.
+     * an abort behind damage, a gap that no other replica could fill, a damaged record that cost
+     * all later ones, damage before a truncated segment, a disk that failed at a start, and a new
+     * replica that discarded a complete log.
      */
     @ParameterizedTest
-    @ValueSource(longs = {41, 291, 3073, 3921, 4548, 12800, 101095, 103494})
+    @ValueSource(longs = {41, 291, 3073, 3921, 4548, 12800, 101095, 103494, 201939, 205934, 208300})
     void aSeedThatFoundAFaultPasses(long seed) {
         runSeeds(seed, 1);
     }

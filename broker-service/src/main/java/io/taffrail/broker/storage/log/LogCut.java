@@ -1,6 +1,7 @@
 package io.taffrail.broker.storage.log;
 
 import io.taffrail.broker.storage.BeforeCut;
+import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.LeaderEpochs;
 import io.taffrail.broker.storage.segment.BatchScanner;
 import io.taffrail.broker.storage.segment.RetiredSegments;
@@ -40,6 +41,20 @@ final class LogCut {
             return;
         }
         state.isTouched = true;
+        try {
+            truncateSegments(offset, nowMs);
+        } catch (DamagedLogException e) {
+            // The producers cannot be rebuilt across damage in an earlier segment, so that goes
+            // too.
+            if (e.segmentBaseOffset() > state.logStartOffset && e.segmentBaseOffset() < offset) {
+                truncateTo(Math.min(e.segmentBaseOffset(), state.endOffset - 1), nowMs);
+            } else {
+                truncateFullyAndStartAt(state.logStartOffset, nowMs);
+            }
+        }
+    }
+
+    private void truncateSegments(long offset, long nowMs) throws IOException {
         sync.beforeCut();
         beforeCut.lowerRecoveryPoint(recoveryPointAfterCut(offset));
         state.compacted = state.compacted.cutTo(offset);
