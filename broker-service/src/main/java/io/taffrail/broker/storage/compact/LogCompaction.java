@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One compaction of one log, beside the appends to it. It reads the keys of the dirty part, writes
- * the segments up to the end of that part anew, a group at a time, and has {@code Compactions} put
+ * the segments up to the end of that part again, a group at a time, and has {@code Compactions} put
  * each in its place. Segments that others read, cut or delete meanwhile stay as they are: what was
  * made from them is then thrown away.
  *

@@ -198,8 +198,8 @@ public final class PartitionLog {
     }
 
     /**
-     * What to sync now, or null when all is durable, a sync is under way, or the log has failed or
-     * is closed. Run the task on any thread, then call {@link #completeSync} or {@link #failSync}
+     * What to sync now, or null when all is durable, a sync is running, or the log has failed or is
+     * closed. Run the task on any thread, then call {@link #completeSync} or {@link #failSync}
      * here.
      */
     public @Nullable SyncTask beginSync() {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Repairs a segment that is truncated or compacted, so that another replica's batch does not fit
- * where the damaged one lies: the segment is written anew, with its own batches up to the damage
- * and another replica's from there on.
+ * where the damaged one lies: the segment is rewritten, with its own batches up to the damage and
+ * another replica's from there on.
  *
  * <p>Lives on the loop that owns the log.
  */
