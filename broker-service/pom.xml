@@ -11,7 +11,7 @@
 
   <dependencies>
     <dependency><groupId>io.taffrail</groupId><artifactId>protocol</artifactId></dependency>
-    <dependency><groupId>io.taffrail</groupId><artifactId>metrics</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>service</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>schema-model</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>

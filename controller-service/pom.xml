@@ -16,7 +16,7 @@
 
   <dependencies>
     <dependency><groupId>io.taffrail</groupId><artifactId>protocol</artifactId></dependency>
-    <dependency><groupId>io.taffrail</groupId><artifactId>metrics</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>service</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId></dependency>

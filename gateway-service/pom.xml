@@ -8,12 +8,18 @@
   </parent>
   <artifactId>gateway-service</artifactId>
   <packaging>pom</packaging>
-  <description>The open front door and the coordinators of consumer groups, a module for each part.</description>
+  <description>The HTTP APIs and the group and transaction coordinators.</description>
 
   <modules>
     <module>cluster-client</module>
     <module>coordinator</module>
-    <module>doors</module>
+    <module>core</module>
+    <module>producer</module>
+    <module>consumer</module>
+    <module>http-server</module>
+    <module>records-api</module>
+    <module>admin-api</module>
+    <module>registry-api</module>
     <module>dashboard</module>
     <module>app</module>
   </modules>

@@ -8,11 +8,11 @@
   </parent>
   <artifactId>schema-registry</artifactId>
   <packaging>pom</packaging>
-  <description>Schemas of records: what is registered, how it is read, and the API that serializers speak.</description>
+  <description>Schemas of records: their model, their formats and the rules of the registry.</description>
 
   <modules>
     <module>model</module>
     <module>formats</module>
-    <module>registry</module>
+    <module>rules</module>
   </modules>
 </project>

@@ -8,16 +8,11 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>metrics</artifactId>
-  <description>How the services say their numbers, so that all of them say them alike.</description>
+  <description>Meters and their Prometheus format, shared by all services.</description>
 
   <dependencies>
     <dependency><groupId>io.taffrail</groupId><artifactId>protocol</artifactId></dependency>
-    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
-    <!-- Each service has a web server. -->
-    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId><scope>provided</scope></dependency>
-    <!-- Reads passwords of HTTP; gateways have more of it. -->
-    <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-web</artifactId></dependency>
-    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-test</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -17,8 +17,8 @@
   <dependencies>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-coordinator</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-dashboard</artifactId></dependency>
-    <dependency><groupId>io.taffrail</groupId><artifactId>schema-registry-api</artifactId></dependency>
-    <dependency><groupId>io.taffrail</groupId><artifactId>metrics</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-registry-api</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>service</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>web-ui</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>

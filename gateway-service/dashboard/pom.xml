@@ -10,7 +10,7 @@
   <description>What the dashboard asks for: views, series, and the canary.</description>
 
   <dependencies>
-    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-doors</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-admin-api</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>sql</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-cluster-client</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>

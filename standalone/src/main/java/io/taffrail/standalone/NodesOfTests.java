@@ -1,6 +1,6 @@
 package io.taffrail.standalone;
 
-import io.taffrail.metrics.app.start.StartFailure;
+import io.taffrail.service.start.StartFailure;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;

@@ -1,6 +1,6 @@
 package io.taffrail.standalone;
 
-import io.taffrail.metrics.app.start.DataFolder;
+import io.taffrail.service.start.DataFolder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -1,8 +1,8 @@
 package io.taffrail.standalone;
 
-import io.taffrail.metrics.app.settings.AdvertisedAddress;
-import io.taffrail.metrics.app.settings.ConfigOption;
-import io.taffrail.metrics.app.settings.Given;
+import io.taffrail.service.settings.AdvertisedAddress;
+import io.taffrail.service.settings.ConfigOption;
+import io.taffrail.service.settings.Given;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;

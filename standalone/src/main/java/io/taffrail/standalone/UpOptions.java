@@ -1,7 +1,7 @@
 package io.taffrail.standalone;
 
 import io.taffrail.kernel.config.CoordinatorConfigs;
-import io.taffrail.metrics.app.settings.AdvertisedAddress;
+import io.taffrail.service.settings.AdvertisedAddress;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;

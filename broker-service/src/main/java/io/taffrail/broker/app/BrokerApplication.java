@@ -2,10 +2,10 @@ package io.taffrail.broker.app;
 
 import io.taffrail.broker.BrokerNode;
 import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.metrics.app.GuardedPort;
-import io.taffrail.metrics.app.PortUsers;
-import io.taffrail.metrics.app.settings.Service;
-import io.taffrail.metrics.app.start.ServiceStart;
+import io.taffrail.service.GuardedPort;
+import io.taffrail.service.PortUsers;
+import io.taffrail.service.settings.Service;
+import io.taffrail.service.start.ServiceStart;
 import java.util.Map;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;

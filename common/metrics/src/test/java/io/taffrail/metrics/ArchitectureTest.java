@@ -31,8 +31,6 @@ class ArchitectureTest {
     @Test
     void springStaysAtTheEdge() {
         noClasses()
-                .that()
-                .resideOutsideOfPackage("..app..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.springframework..", "jakarta..")

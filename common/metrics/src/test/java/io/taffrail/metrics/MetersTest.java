@@ -1,11 +1,9 @@
 package io.taffrail.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.taffrail.kernel.Release;
-import io.taffrail.metrics.app.ScrapeProperties;
 import io.taffrail.protocol.wire.Api;
 import io.taffrail.protocol.wire.ApiCatalog;
 import java.util.ArrayList;
@@ -69,11 +67,5 @@ class MetersTest {
                                 .gauge()
                                 .value())
                 .isEqualTo(1);
-    }
-
-    @Test
-    void aBoundBelowZeroIsRefusedWithTheWayOut() {
-        assertThatThrownBy(() -> new ScrapeProperties(-1))
-                .hasMessage("taffrail.metrics.partitions-max -1 is negative: 0 gives sums only");
     }
 }

@@ -3,11 +3,11 @@ package io.taffrail.controller.app;
 import static java.util.Map.entry;
 
 import io.taffrail.controller.quorum.MetadataLog;
-import io.taffrail.metrics.app.GuardedPort;
-import io.taffrail.metrics.app.PortUsers;
-import io.taffrail.metrics.app.settings.Service;
-import io.taffrail.metrics.app.start.DataFolder;
-import io.taffrail.metrics.app.start.ServiceStart;
+import io.taffrail.service.GuardedPort;
+import io.taffrail.service.PortUsers;
+import io.taffrail.service.settings.Service;
+import io.taffrail.service.start.DataFolder;
+import io.taffrail.service.start.ServiceStart;
 import java.nio.file.Path;
 import java.util.Map;
 import org.springframework.boot.SpringApplication;

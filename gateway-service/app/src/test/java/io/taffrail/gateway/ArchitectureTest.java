@@ -32,7 +32,14 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        "..app..", "..rest..", "..http..", "..ws..", "..connector..", "..live..")
+                        "..app..",
+                        "..rest..",
+                        "..http..",
+                        "..ws..",
+                        "..tomcat..",
+                        "..body..",
+                        "..origin..",
+                        "..live..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.springframework..", "jakarta.servlet..")

@@ -11,7 +11,7 @@ import io.taffrail.kernel.config.ListenerConfigs;
 import io.taffrail.kernel.config.SettingsReview;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.config.TransactionConfigs;
-import io.taffrail.metrics.app.settings.StartSettings;
+import io.taffrail.service.settings.StartSettings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.broker.app.BrokerProperties;
 import io.taffrail.controller.app.ControllerProperties;
 import io.taffrail.gateway.app.GatewayProperties;
-import io.taffrail.metrics.app.SecurityProperties;
+import io.taffrail.service.SecurityProperties;
 import io.taffrail.standalone.UpUsage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +57,7 @@ class SettingsPageTest {
         tables.put("transactions", KafkaTables.transactions());
         tables.put("single groups", KafkaTables.singleGroups());
         tables.put("listeners", KafkaTables.listeners());
-        tables.put("security", ServiceTables.of(SecurityProperties.class, "common/metrics"));
+        tables.put("security", ServiceTables.of(SecurityProperties.class, "common/service"));
         tables.put(
                 "controller", ServiceTables.of(ControllerProperties.class, "controller-service"));
         tables.put("broker", ServiceTables.of(BrokerProperties.class, "broker-service"));

@@ -1,6 +1,7 @@
 package io.taffrail.gateway.app;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.lag.FirstUnread;
 import io.taffrail.gateway.lag.GroupLags;
 import io.taffrail.gateway.lag.LagRounds;
@@ -10,7 +11,6 @@ import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.GroupDirectory;
 import io.taffrail.gateway.link.OwnGroups;
 import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.rest.BodyReader;
 import io.taffrail.gateway.rest.EndpointAliases;
 import io.taffrail.gateway.rest.RecordsDescription;
 import io.taffrail.gateway.rest.v2.BrokersController;

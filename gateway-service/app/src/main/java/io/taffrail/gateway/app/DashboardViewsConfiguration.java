@@ -1,6 +1,7 @@
 package io.taffrail.gateway.app;
 
 import io.taffrail.gateway.app.RecordsConfiguration.DoorSchemas;
+import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.canary.CanaryRecords;
 import io.taffrail.gateway.canary.LeaderDrill;
 import io.taffrail.gateway.dashboard.Dashboard;
@@ -35,7 +36,6 @@ import io.taffrail.gateway.link.TransactionDirectory;
 import io.taffrail.gateway.memory.MemoryBudget;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.TopicDirectory;
-import io.taffrail.gateway.rest.BodyReader;
 import io.taffrail.gateway.search.Searches;
 import io.taffrail.gateway.ws.SocketUpgrades;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;

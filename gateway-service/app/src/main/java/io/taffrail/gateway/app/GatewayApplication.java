@@ -1,7 +1,7 @@
 package io.taffrail.gateway.app;
 
-import io.taffrail.metrics.app.settings.Service;
-import io.taffrail.metrics.app.start.ServiceStart;
+import io.taffrail.service.settings.Service;
+import io.taffrail.service.start.ServiceStart;
 import java.util.Map;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;

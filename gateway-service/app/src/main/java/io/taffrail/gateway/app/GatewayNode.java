@@ -1,12 +1,12 @@
 package io.taffrail.gateway.app;
 
+import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.consume.OpenStreams;
 import io.taffrail.gateway.consume.PullConsumers;
 import io.taffrail.gateway.dashboard.Dashboard;
 import io.taffrail.gateway.dashboard.live.LiveFeeds;
 import io.taffrail.gateway.lag.LagRounds;
 import io.taffrail.gateway.lag.LagWatch;
-import io.taffrail.gateway.rest.BodyReader;
 import io.taffrail.gateway.stream.Subscriptions;
 import io.taffrail.gateway.table.Tables;
 import io.taffrail.gateway.ws.OpenSockets;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.app.MemoryGateway;
+import io.taffrail.gateway.keys.Murmur2;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.produce.Murmur2;
 import io.taffrail.kernel.fault.Rejection;
 import java.io.IOException;
 import java.io.InputStream;

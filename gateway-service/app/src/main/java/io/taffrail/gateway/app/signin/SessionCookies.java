@@ -1,7 +1,7 @@
 package io.taffrail.gateway.app.signin;
 
 import io.taffrail.gateway.access.Credential;
-import io.taffrail.gateway.rest.origin.OriginFilter;
+import io.taffrail.gateway.origin.OriginFilter;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.kernel.runtime.Clock;

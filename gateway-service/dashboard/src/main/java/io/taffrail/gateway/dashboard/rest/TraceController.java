@@ -2,6 +2,8 @@ package io.taffrail.gateway.dashboard.rest;
 
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.body.Body;
+import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.dashboard.trace.RecordTracer;
 import io.taffrail.gateway.dashboard.trace.TraceViews.Trace;
 import io.taffrail.gateway.http.HttpCall;
@@ -9,8 +11,6 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.produce.NewRecord;
-import io.taffrail.gateway.rest.Body;
-import io.taffrail.gateway.rest.BodyReader;
 import io.taffrail.gateway.rest.ProduceRequest;
 import io.taffrail.kernel.runtime.Clock;
 import jakarta.servlet.http.HttpServletRequest;

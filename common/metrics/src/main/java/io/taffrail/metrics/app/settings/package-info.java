@@ -1,8 +1,0 @@
-/**
- * What is set in a file, in variables and on the command line, as properties of the services. Owned
- * by the thread that starts the service.
- */
-@NullMarked
-package io.taffrail.metrics.app.settings;
-
-import org.jspecify.annotations.NullMarked;

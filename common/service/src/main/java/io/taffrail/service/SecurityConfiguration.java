@@ -1,0 +1,33 @@
+package io.taffrail.service;
+
+import io.taffrail.protocol.client.ControllerAddresses;
+import io.taffrail.protocol.security.NodeSecret;
+import io.taffrail.protocol.security.NodeTrust;
+import io.taffrail.protocol.server.SharedListener;
+import java.nio.file.Path;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** What the services of a process know about other nodes; each of them imports it. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(SecurityProperties.class)
+public class SecurityConfiguration {
+
+    @Bean
+    NodeTrust nodeTrust(SecurityProperties properties, ListableBeanFactory services) {
+        Path file = properties.nodeSecretFile();
+        boolean isWholeCluster =
+                has(services, ControllerAddresses.class) && has(services, SharedListener.class);
+        return new NodeTrust(
+                file == null ? null : NodeSecret.read(file),
+                isWholeCluster ? NodeSecret.random() : null,
+                properties.transition());
+    }
+
+    /** Without making it, since it needs what is being made here. */
+    private static boolean has(ListableBeanFactory services, Class<?> type) {
+        return services.getBeanNamesForType(type, true, false).length > 0;
+    }
+}

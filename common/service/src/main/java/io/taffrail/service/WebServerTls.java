@@ -1,0 +1,54 @@
+package io.taffrail.service;
+
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
+import org.springframework.core.Ordered;
+
+/**
+ * The certificates of HTTP. Those that {@code server.ssl} names go into a bundle of Spring's, which
+ * reads them again when their files change.
+ */
+public final class WebServerTls
+        implements WebServerFactoryCustomizer<TomcatServletWebServerFactory>, Ordered {
+
+    /** It stands in {@code http-tls.properties}. */
+    private static final String BUNDLE = "taffrail-http";
+
+    private final ServerProperties server;
+    private final SslBundles bundles;
+
+    WebServerTls(ServerProperties server, SslBundles bundles) {
+        this.server = server;
+        this.bundles = bundles;
+    }
+
+    /** After Spring has passed the settings on. */
+    @Override
+    public int getOrder() {
+        return LOWEST_PRECEDENCE;
+    }
+
+    @Override
+    public void customize(TomcatServletWebServerFactory factory) {
+        Ssl ssl = factory.getSsl();
+        if (ssl != null && bundle(ssl) != null) {
+            ssl.setBundle(bundle(ssl));
+        }
+    }
+
+    private static @Nullable String bundle(Ssl ssl) {
+        return ssl.getBundle() == null && ssl.getCertificate() != null ? BUNDLE : ssl.getBundle();
+    }
+
+    /** For connections to other gateways, whose certificates have the same issuer; null without. */
+    public @Nullable SSLContext ofClient() {
+        Ssl ssl = server.getSsl();
+        String bundle = ssl == null || !ssl.isEnabled() ? null : bundle(ssl);
+        return bundle == null ? null : bundles.getBundle(bundle).createSslContext();
+    }
+}

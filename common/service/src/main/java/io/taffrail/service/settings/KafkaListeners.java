@@ -1,0 +1,144 @@
+package io.taffrail.service.settings;
+
+import io.taffrail.kernel.config.ListenerConfigs;
+import io.taffrail.kernel.config.ListenerProtocol;
+import io.taffrail.kernel.config.ListenerSettings;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Kafka's {@code listeners} and what goes with them. The listener between brokers is Taffrail's
+ * own, that of controllers belongs to the controller, and all others are further listeners.
+ *
+ * @param own null when only the advertised address of it is set
+ */
+record KafkaListeners(
+        @Nullable Listener own,
+        @Nullable Listener ownAdvertised,
+        @Nullable Listener controller,
+        List<Listener> further,
+        List<Listener> furtherAdvertised) {
+
+    private static final Pattern FORM = Pattern.compile("([\\w.-]+)://(.*):(\\d{1,5})");
+
+    static final String OWN_PROTOCOL = "security.inter.broker.protocol";
+
+    /** One address under its name. */
+    record Listener(String name, String host, int port) {
+
+        @Override
+        public String toString() {
+            return name + "://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        }
+    }
+
+    /**
+     * @param settings by Kafka's names
+     * @throws IllegalArgumentException when one cannot be read
+     */
+    static KafkaListeners of(Map<String, Given> settings) {
+        List<String> controllers =
+                names(
+                        settings.get(ListenerConfigs.CONTROLLER_LISTENER_NAMES),
+                        List.of("CONTROLLER"));
+        List<Listener> bound = listeners(settings.get("listeners"));
+        List<Listener> advertised = listeners(settings.get("advertised.listeners"));
+
+        Listener controller = first(bound, controllers);
+        bound.removeIf(each -> controllers.contains(each.name()));
+        advertised.removeIf(each -> controllers.contains(each.name()));
+        List<Listener> either = bound.isEmpty() ? advertised : bound;
+        List<String> between =
+                names(
+                        settings.get(ListenerConfigs.INTER_BROKER_LISTENER_NAME),
+                        firstOfProtocol(either, settings));
+        Listener own = first(bound, between);
+        Listener ownAdvertised = first(advertised, between);
+        Given byName = settings.get(ListenerConfigs.INTER_BROKER_LISTENER_NAME);
+        Given named = byName == null ? settings.get(OWN_PROTOCOL) : byName;
+        if (named != null && own == null && !bound.isEmpty()) {
+            throw named.refused(
+                    "%s %s is that of none of the listeners: they are %s"
+                            .formatted(named.name(), named.value(), bound));
+        }
+        bound.remove(own);
+        advertised.remove(ownAdvertised);
+        return new KafkaListeners(own, ownAdvertised, controller, bound, advertised);
+    }
+
+    /** As in Kafka, the listener between nodes can be told by its protocol too. */
+    private static List<String> firstOfProtocol(
+            List<Listener> listeners, Map<String, Given> settings) {
+        Given map = settings.get(ListenerConfigs.LISTENER_SECURITY_PROTOCOL_MAP);
+        var protocols =
+                map == null
+                        ? ListenerSettings.NONE
+                        : new ListenerSettings(Map.of(map.name(), map.value()));
+        Given wanted = settings.get(OWN_PROTOCOL);
+        var found = new ArrayList<String>();
+        for (Listener listener : listeners) {
+            // Never silently in plain text what was meant to be encrypted.
+            ListenerProtocol protocol = protocol(protocols, listener, map);
+            if (wanted == null || protocol.name().equals(wanted.value())) {
+                found.add(listener.name());
+            }
+        }
+        return found.stream().limit(1).toList();
+    }
+
+    private static ListenerProtocol protocol(
+            ListenerSettings protocols, Listener listener, @Nullable Given map) {
+        try {
+            return protocols.protocol(listener.name());
+        } catch (IllegalArgumentException e) {
+            throw map == null ? e : map.refused(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static @Nullable Listener first(List<Listener> listeners, List<String> names) {
+        return listeners.stream()
+                .filter(each -> names.contains(each.name()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static List<String> names(@Nullable Given list, List<String> otherwise) {
+        return list == null || list.value().isEmpty()
+                ? otherwise
+                : words(list).map(word -> word.toUpperCase(Locale.ROOT)).toList();
+    }
+
+    private static Stream<String> words(Given list) {
+        return Arrays.stream(list.value().split(","))
+                .map(String::strip)
+                .filter(word -> !word.isEmpty());
+    }
+
+    private static List<Listener> listeners(@Nullable Given list) {
+        var listeners = new ArrayList<Listener>();
+        if (list != null) {
+            words(list).forEach(word -> listeners.add(listener(list, word)));
+        }
+        return listeners;
+    }
+
+    private static Listener listener(Given list, String text) {
+        Matcher parts = FORM.matcher(text);
+        if (!parts.matches() || Integer.parseInt(parts.group(3)) > 65_535) {
+            throw list.refused(
+                    "%s has '%s', which is not a listener: write NAME://host:port, as in PLAINTEXT://localhost:9092"
+                            .formatted(list.name(), text));
+        }
+        String name = parts.group(1).toUpperCase(Locale.ROOT);
+        String host = parts.group(2).replace("[", "").replace("]", "").strip();
+        return new Listener(
+                name, host.isEmpty() ? "0.0.0.0" : host, Integer.parseInt(parts.group(3)));
+    }
+}

@@ -1,0 +1,56 @@
+package io.taffrail.service.settings;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The variables by which Kafka's images name files in their folder of secrets: keys themselves, and
+ * files with a password in them.
+ */
+final class MountedSecrets {
+
+    static final Path FOLDER = Path.of("/etc/kafka/secrets");
+
+    private static final Map<String, String> KEYS =
+            Map.of(
+                    "ssl.keystore.filename", "ssl.keystore.location",
+                    "ssl.truststore.filename", "ssl.truststore.location");
+
+    private static final Map<String, String> PASSWORDS =
+            Map.of(
+                    "ssl.key.credentials", "ssl.key.password",
+                    "ssl.keystore.credentials", "ssl.keystore.password",
+                    "ssl.truststore.credentials", "ssl.truststore.password");
+
+    private MountedSecrets() {}
+
+    /**
+     * The setting that such a variable stands for; null for all others.
+     *
+     * @param name the variable as the name of a setting
+     * @param file what it says
+     * @throws IllegalArgumentException when there is no such password
+     */
+    static @Nullable Given find(Path folder, String variable, String name, String file) {
+        String ofKey = KEYS.get(name);
+        if (ofKey != null) {
+            return new Given(ofKey, folder.resolve(file).toString(), variable);
+        }
+        String ofPassword = PASSWORDS.get(name);
+        if (ofPassword == null) {
+            return null;
+        }
+        Path holder = folder.resolve(file);
+        try {
+            return new Given(ofPassword, Files.readString(holder).strip(), variable);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "%s: the password in %s cannot be read (%s): mount the file there, or set %s"
+                            .formatted(variable, holder, e, ofPassword),
+                    e);
+        }
+    }
+}

@@ -1,0 +1,316 @@
+package io.taffrail.service.settings;
+
+import io.taffrail.kernel.config.ListenerConfigs;
+import io.taffrail.kernel.config.SettingsReview;
+import io.taffrail.kernel.metadata.NodeRole;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Kafka's names for who and where a node is, as properties of a service. Made for the settings of
+ * one place.
+ */
+final class NodeNames {
+
+    /**
+     * Beside Kafka's names, those of the two options of {@code taffrail up} that it has none for.
+     */
+    static final String DATA = "taffrail.data";
+
+    static final String ADVERTISE = "taffrail.advertise";
+
+    static final Set<String> OF_UP = Set.of(DATA, ADVERTISE);
+
+    private static final Set<String> OF_LISTENERS =
+            Set.of(
+                    "listeners",
+                    "advertised.listeners",
+                    KafkaListeners.OWN_PROTOCOL,
+                    ListenerConfigs.INTER_BROKER_LISTENER_NAME,
+                    ListenerConfigs.CONTROLLER_LISTENER_NAMES,
+                    ListenerConfigs.LISTENER_SECURITY_PROTOCOL_MAP);
+
+    private static final Set<String> OTHERS =
+            Set.of(
+                    "node.id",
+                    "broker.id",
+                    "broker.rack",
+                    "process.roles",
+                    "log.dirs",
+                    "log.dir",
+                    "metadata.log.dir",
+                    "controller.quorum.bootstrap.servers",
+                    "controller.quorum.voters");
+
+    /** Receives a property that follows from a setting; the first of a name counts. */
+    interface Target {
+        void put(Given from, String property, String value);
+    }
+
+    private final Service service;
+    private final Target target;
+    private final Map<String, Given> settings = new HashMap<>();
+    private final Set<String> used = new HashSet<>();
+
+    NodeNames(Service service, Target target) {
+        this.service = service;
+        this.target = target;
+    }
+
+    static boolean contain(String name) {
+        return OF_LISTENERS.contains(name) || OTHERS.contains(name) || OF_UP.contains(name);
+    }
+
+    /** Whether the setting was one of these, and is now taken care of. */
+    boolean take(Given setting) {
+        boolean isOne = contain(setting.name());
+        if (isOne) {
+            settings.put(setting.name(), setting);
+        }
+        return isOne;
+    }
+
+    /** To be called when all are taken, since some only have a meaning together. */
+    void translate(SettingsNotes notes) {
+        namesOfListeners();
+        switch (service) {
+            case ALL -> {
+                copyNodeId("taffrail.broker.node-id");
+                copy("broker.rack", "taffrail.broker.rack", "taffrail.gateway.rack");
+                folders();
+                advertise();
+                brokerListeners();
+                useIf("process.roles", roles -> roles.containsAll(List.of("broker", "controller")));
+                useIf("controller.quorum.bootstrap.servers", controllers -> controllers.size() < 2);
+                useIf("controller.quorum.voters", controllers -> controllers.size() < 2);
+            }
+            case BROKER -> {
+                copyNodeId("taffrail.broker.node-id");
+                copy("broker.rack", "taffrail.broker.rack");
+                folders();
+                brokerListeners();
+                controllers("taffrail.broker.controllers");
+                useIf("process.roles", roles -> roles.contains("broker"));
+            }
+            case CONTROLLER -> {
+                copy("node.id", "taffrail.controller.node-id");
+                copy("broker.rack");
+                folders();
+                controllerListener();
+                useIf("process.roles", roles -> roles.contains("controller"));
+            }
+            case GATEWAY -> {
+                copy("broker.rack", "taffrail.gateway.rack");
+                controllers("taffrail.gateway.controllers");
+            }
+        }
+        for (Given setting : settings.values()) {
+            if (!used.contains(setting.name())) {
+                notes.hasNoEffect(setting, remedy(setting.name()));
+            }
+        }
+    }
+
+    private String remedy(String name) {
+        String remedy = SettingsReview.remedy(name);
+        return service == Service.GATEWAY || remedy == null
+                ? "it is for brokers and controllers, and this is a gateway"
+                : remedy;
+    }
+
+    private @Nullable Given use(String name) {
+        used.add(name);
+        return settings.get(name);
+    }
+
+    private void copy(String name, String... properties) {
+        Given setting = use(name);
+        if (setting != null) {
+            for (String property : properties) {
+                target.put(setting, property, setting.value());
+            }
+        }
+    }
+
+    /** The older name counts where the newer one is missing. */
+    private void copyNodeId(String property) {
+        Given older = use("broker.id");
+        Given newer = use("node.id");
+        Given id = newer == null ? older : newer;
+        if (id == null) {
+            return;
+        }
+        if (!id.value().matches("\\d{1,3}")) {
+            throw id.refused(
+                    "%s %s is not the id of a broker: use 0 to %d"
+                            .formatted(id.name(), id.value(), NodeRole.FIRST_GATEWAY_ID - 1));
+        }
+        target.put(id, property, id.value());
+    }
+
+    private void useIf(String name, Predicate<List<String>> fits) {
+        Given setting = settings.get(name);
+        if (setting != null && fits.test(words(setting))) {
+            used.add(name);
+        }
+    }
+
+    private static List<String> words(Given list) {
+        return Arrays.stream(list.value().split(","))
+                .map(String::strip)
+                .filter(word -> !word.isEmpty())
+                .toList();
+    }
+
+    /**
+     * Controllers and brokers each have a folder of their own in the one that is named, so that
+     * they can share a file.
+     */
+    private void folders() {
+        Given older = use("log.dir");
+        Given newer = use("log.dirs");
+        Given option = use(DATA);
+        Given logs = option != null ? option : newer != null ? newer : older;
+        if (logs != null) {
+            // An option names one folder, whose name may have a comma.
+            logs(logs, option != null ? List.of(option.value()) : words(logs));
+        }
+        Given metadata = use("metadata.log.dir");
+        if (metadata != null && option == null) {
+            controllerFolder(metadata, metadata.value());
+        }
+    }
+
+    private void logs(Given from, List<String> folders) {
+        if (folders.isEmpty() || folders.getFirst().isBlank()) {
+            throw from.refused(from.name() + " is empty: name a folder");
+        }
+        for (int i = 0; i < folders.size(); i++) {
+            Path folder = folder(folders.get(i));
+            target.put(from, DATA + "[" + i + "]", folder.toString());
+            target.put(
+                    from,
+                    "taffrail.broker.log-directories[" + i + "]",
+                    folder.resolve("broker").toString());
+        }
+        if (from.name().equals(DATA) || !settings.containsKey("metadata.log.dir")) {
+            controllerFolder(from, folders.getFirst());
+        }
+    }
+
+    private void controllerFolder(Given from, String parent) {
+        target.put(
+                from,
+                "taffrail.controller.data-dir",
+                folder(parent).resolve("controller").toString());
+    }
+
+    /** Whole, so that messages say where it is. */
+    private static Path folder(String name) {
+        return Path.of(name).toAbsolutePath().normalize();
+    }
+
+    private void brokerListeners() {
+        KafkaListeners all = KafkaListeners.of(settings);
+        used.addAll(OF_LISTENERS);
+        Given bound = settings.get("listeners");
+        if (bound != null) {
+            if (all.own() != null) {
+                target.put(bound, "taffrail.broker.host", all.own().host());
+                target.put(bound, "taffrail.broker.port", "" + all.own().port());
+            }
+            target.put(bound, "taffrail.broker.further-listeners", joined(all.further()));
+        }
+        Given told = settings.get("advertised.listeners");
+        if (told != null) {
+            if (all.ownAdvertised() != null) {
+                advertise(told, all.ownAdvertised().host(), all.ownAdvertised().port());
+            }
+            target.put(told, "taffrail.broker.further-advertised", joined(all.furtherAdvertised()));
+        }
+    }
+
+    /** For settings that are for one listener, which all services have. */
+    private void namesOfListeners() {
+        KafkaListeners.Listener own = KafkaListeners.of(settings).own();
+        Given bound = settings.get("listeners");
+        if (own != null && bound != null) {
+            ofListeners(bound, ListenerConfigs.INTER_BROKER_LISTENER_NAME, own.name());
+        }
+        for (String name :
+                List.of(
+                        ListenerConfigs.INTER_BROKER_LISTENER_NAME,
+                        ListenerConfigs.CONTROLLER_LISTENER_NAMES,
+                        ListenerConfigs.LISTENER_SECURITY_PROTOCOL_MAP)) {
+            Given setting = use(name);
+            if (setting != null) {
+                ofListeners(setting, name, setting.value());
+            }
+        }
+        used.add(KafkaListeners.OWN_PROTOCOL);
+    }
+
+    private void ofListeners(Given from, String name, String value) {
+        service.propertiesOf(name).forEach(property -> target.put(from, property, value));
+    }
+
+    private static String joined(List<KafkaListeners.Listener> listeners) {
+        return listeners.stream()
+                .map(KafkaListeners.Listener::toString)
+                .collect(Collectors.joining(","));
+    }
+
+    private void controllerListener() {
+        KafkaListeners.Listener own = KafkaListeners.of(settings).controller();
+        used.addAll(OF_LISTENERS);
+        Given bound = settings.get("listeners");
+        if (bound != null && own != null) {
+            target.put(bound, "taffrail.controller.host", own.host());
+            target.put(bound, "taffrail.controller.kafka-port", "" + own.port());
+        }
+    }
+
+    private void advertise() {
+        Given setting = use(ADVERTISE);
+        if (setting != null) {
+            try {
+                var address = AdvertisedAddress.parse(setting.value());
+                advertise(setting, address.host(), address.port());
+            } catch (IllegalArgumentException e) {
+                throw setting.refused(
+                        setting.name() + " " + setting.value() + ": " + e.getMessage());
+            }
+        }
+    }
+
+    private void advertise(Given from, String host, int port) {
+        target.put(from, "taffrail.broker.advertised-host", host);
+        target.put(from, "taffrail.broker.advertised-port", "" + port);
+        if (service == Service.ALL) {
+            target.put(from, "taffrail.gateway.advertised-host", host);
+        }
+    }
+
+    /** Voters have their id before the address. */
+    private void controllers(String property) {
+        Given voters = use("controller.quorum.voters");
+        Given servers = use("controller.quorum.bootstrap.servers");
+        Given named = servers == null ? voters : servers;
+        if (named != null && !named.value().isEmpty()) {
+            target.put(
+                    named,
+                    property,
+                    words(named).stream()
+                            .map(word -> word.substring(word.indexOf('@') + 1))
+                            .collect(Collectors.joining(",")));
+        }
+    }
+}

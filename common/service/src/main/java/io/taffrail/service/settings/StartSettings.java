@@ -1,0 +1,196 @@
+package io.taffrail.service.settings;
+
+import io.taffrail.kernel.config.BrokerConfigs;
+import io.taffrail.kernel.config.ConfigKey;
+import io.taffrail.kernel.config.SettingsReview;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.env.OriginTrackedMapPropertySource;
+import org.springframework.boot.origin.Origin;
+import org.springframework.boot.origin.OriginTrackedValue;
+
+/**
+ * Everything that a service is started with, as properties of that service. The command line goes
+ * before variables, and these before the file. What `taffrail secure` has written into the folder
+ * of the data goes before the file too: otherwise a line for an open listener there would undo it.
+ */
+public final class StartSettings {
+
+    /** How the names begin that are the services' own; all others are Kafka's. */
+    private static final List<String> OWN_NAMES =
+            List.of("taffrail.", "server.", "spring.", "springdoc.", "management.", "logging.");
+
+    private final Service service;
+    private final SettingsNotes notes = new SettingsNotes();
+    private final Set<String> decided = new HashSet<>();
+    private final Map<String, Object> ofCommandLine;
+    private final List<OriginTrackedMapPropertySource> sources;
+
+    private StartSettings(
+            Service service,
+            List<Given> commandLine,
+            List<Given> variables,
+            List<Given> secured,
+            List<Given> file) {
+        this.service = service;
+        this.ofCommandLine = translate(commandLine);
+        this.sources =
+                List.of(
+                        new OriginTrackedMapPropertySource(
+                                "settings in variables", translate(variables), true),
+                        new OriginTrackedMapPropertySource(
+                                "settings that secure the node", translate(secured), true),
+                        new OriginTrackedMapPropertySource(
+                                "settings in the file", translate(file), true));
+    }
+
+    /**
+     * @param commandLine what is not Spring's on the command line
+     * @param file null for none
+     * @throws IllegalArgumentException when the file or a setting in it is invalid
+     */
+    public static StartSettings read(
+            Service service,
+            List<Given> commandLine,
+            Map<String, String> variables,
+            @Nullable Path file) {
+        List<Given> ofVariables = SettingsVariables.in(variables);
+        List<Given> ofFile = file == null ? List.of() : SettingsFile.read(file);
+        return new StartSettings(
+                service,
+                commandLine,
+                ofVariables,
+                service == Service.ALL
+                        ? SecuredData.settings(List.of(commandLine, ofVariables, ofFile))
+                        : List.of(),
+                ofFile);
+    }
+
+    /**
+     * Whether Kafka's setting says who or where a node is: it has an effect at the start, though
+     * {@link SettingsReview} has a remedy for those who set it elsewhere.
+     */
+    public static boolean isOfNode(String name) {
+        return NodeNames.contain(name);
+    }
+
+    /** The settings of the command line as Spring takes them. */
+    public List<String> asArguments() {
+        return ofCommandLine.entrySet().stream()
+                .map(property -> "--" + property.getKey() + "=" + property.getValue())
+                .toList();
+    }
+
+    /** Those of variables, then those that secure the node, then those of the file. */
+    public List<OriginTrackedMapPropertySource> sources() {
+        return sources;
+    }
+
+    /** A line for each setting that will be missed. */
+    public List<String> warnings() {
+        return notes.warnings();
+    }
+
+    /** A line for settings that are taken and not needed. */
+    public List<String> remarks() {
+        return notes.remarks();
+    }
+
+    /** What one place says. */
+    private Map<String, Object> translate(List<Given> settings) {
+        var properties = new LinkedHashMap<String, Object>();
+        var nodeNames =
+                new NodeNames(
+                        service,
+                        (from, property, value) -> {
+                            Origin origin = new Place(from.where());
+                            properties.putIfAbsent(property, OriginTrackedValue.of(value, origin));
+                        });
+        Collection<Given> lastOfEach = lastOfEach(settings);
+        for (Given setting : lastOfEach) {
+            if (OWN_NAMES.stream().anyMatch(setting.name()::startsWith) && !isOfUp(setting)) {
+                put(properties, setting, setting.name());
+            } else if (!nodeNames.take(setting)) {
+                brokerSetting(properties, setting);
+            }
+        }
+        nodeNames.translate(notes);
+        lastOfEach.forEach(setting -> decided.addAll(BrokerConfigs.synonyms(setting.name())));
+        return properties;
+    }
+
+    private boolean isOfUp(Given setting) {
+        return NodeNames.OF_UP.contains(setting.name()) && service == Service.ALL;
+    }
+
+    private Collection<Given> lastOfEach(List<Given> settings) {
+        var byName = new LinkedHashMap<String, Given>();
+        for (Given setting : settings) {
+            Given before = byName.put(setting.name(), setting);
+            if (before != null && before.line() > 0 && !before.value().equals(setting.value())) {
+                notes.add(setting, replaced(setting, before));
+            }
+        }
+        return byName.values();
+    }
+
+    private static String replaced(Given setting, Given before) {
+        ConfigKey key = BrokerConfigs.find(setting.name());
+        return key != null && key.isSecret()
+                ? "replaces that of line %d: remove one of them".formatted(before.line())
+                : "%s replaces the %s of line %d: remove one of them"
+                        .formatted(setting.value(), before.value(), before.line());
+    }
+
+    private void brokerSetting(Map<String, Object> properties, Given setting) {
+        String name = setting.name();
+        if (decided.contains(name)) {
+            // In another unit it could count more than the one that a stronger place has.
+            return;
+        }
+        ConfigKey key = BrokerConfigs.find(name);
+        if (key == null) {
+            String remedy = SettingsReview.remedy(name);
+            if (remedy == null) {
+                notes.add(setting, SettingsReview.unknown(name));
+            } else {
+                notes.hasNoEffect(setting, remedy);
+            }
+            // Other lines may refer to it, as in ${name}.
+            put(properties, setting, name);
+            return;
+        }
+        key.refusal(key.canonical(setting.value()))
+                .ifPresent(refusal -> {
+                    throw setting.refused(refusal.message());
+                });
+        if (key.isSecret() && setting.place().startsWith("--")) {
+            notes.add(
+                    setting,
+                    "can be read by every user of this machine, in its list of processes: put it into the file of --config");
+        }
+        if (!key.use().hasEffect() && setting.line() > 0) {
+            notes.isNotNeeded(setting);
+        }
+        service.propertiesOf(name).forEach(property -> put(properties, setting, property));
+    }
+
+    private static void put(Map<String, Object> properties, Given setting, String property) {
+        properties.put(
+                property, OriginTrackedValue.of(setting.value(), new Place(setting.where())));
+    }
+
+    /** What Spring names when a value does not fit. */
+    private record Place(String where) implements Origin {
+        @Override
+        public String toString() {
+            return where;
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.taffrail.service.start;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Whether a service can keep its data in a folder, asked before anything begins there. */
+public final class DataFolder {
+
+    /**
+     * What a controller writes before it leads: its log grows by a megabyte at a time, and has a
+     * database beside it.
+     */
+    private static final long START_MB = 4;
+
+    private DataFolder() {}
+
+    /**
+     * @param folder where a controller keeps its data
+     * @throws IllegalArgumentException when its disk has no room for a start
+     */
+    public static void requireRoom(Path folder, String remedy) {
+        try {
+            long freeMb = Files.getFileStore(existing(folder)).getUsableSpace() >> 20;
+            if (freeMb < START_MB) {
+                throw new IllegalArgumentException(
+                        "the disk of %s is full (%d MB are free, and a start needs %d): free some space, or %s"
+                                .formatted(folder, freeMb, START_MB, remedy));
+            }
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "the disk of %s cannot be read (%s): %s"
+                            .formatted(folder, e.getMessage(), remedy),
+                    e);
+        }
+    }
+
+    /**
+     * Makes the folder where there is none.
+     *
+     * @param remedy how another one is chosen
+     * @throws IllegalArgumentException when nothing can be written there
+     */
+    public static void require(Path folder, String remedy) {
+        Path existing = existing(folder);
+        String reason;
+        try {
+            if (!Files.isDirectory(existing)) {
+                reason = existing.endsWith(folder) ? "it is a file" : existing + " is a file";
+            } else {
+                Files.createDirectories(folder);
+                Files.delete(Files.createTempFile(folder, ".can-write", null));
+                return;
+            }
+        } catch (AccessDeniedException e) {
+            reason = "the user " + System.getProperty("user.name") + " may not write there";
+        } catch (FileSystemException e) {
+            reason = e.getReason() == null ? "it cannot be made" : e.getReason();
+            if (reason.startsWith("No space")) {
+                // A broker on a full disk starts and serves what it has.
+                return;
+            }
+        } catch (IOException e) {
+            reason = String.valueOf(e.getMessage());
+        }
+        throw new IllegalArgumentException(
+                "no data can be kept in " + folder + " (" + reason + "): " + remedy);
+    }
+
+    /** The folder, or what there is of the way to it. */
+    private static Path existing(Path folder) {
+        Path existing = folder.toAbsolutePath().normalize();
+        while (!Files.exists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
+        return existing;
+    }
+}

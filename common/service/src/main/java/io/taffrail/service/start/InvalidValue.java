@@ -1,0 +1,51 @@
+package io.taffrail.service.start;
+
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.origin.PropertySourceOrigin;
+import org.springframework.core.convert.ConversionException;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.unit.DataSize;
+
+/** Says in a sentence which value of which line Spring could not read, and what would do. */
+final class InvalidValue {
+
+    private static final Map<Class<?>, String> EXPECTED =
+            Map.of(
+                    Integer.class, "is not a whole number",
+                    Long.class, "is not a whole number",
+                    Boolean.class, "is not true or false",
+                    Duration.class, "is not a duration: write one as 500ms, 30s or 5m",
+                    DataSize.class, "is not a size: write one as 64KB or 10MB");
+
+    private InvalidValue() {}
+
+    /** The sentence, or null when Spring knows more than this. */
+    static @Nullable String of(BindException failure) {
+        Throwable innermost = failure;
+        boolean isOfWrongType = false;
+        while (innermost.getCause() != null) {
+            innermost = innermost.getCause();
+            isOfWrongType |= innermost instanceof ConversionException;
+        }
+        ConfigurationProperty property = failure.getProperty();
+        if (property == null) {
+            // What a service says itself names the property.
+            return innermost instanceof IllegalArgumentException ? innermost.getMessage() : null;
+        }
+        Class<?> type = failure.getTarget().getType().resolve(Object.class);
+        String why =
+                isOfWrongType
+                        ? EXPECTED.get(ClassUtils.resolvePrimitiveIfNecessary(type))
+                        : innermost.getMessage();
+        // This one has only the name again.
+        boolean hasPlace = !(property.getOrigin() instanceof PropertySourceOrigin);
+        String where = hasPlace ? property.getOrigin() + ": " : "";
+        return why == null
+                ? null
+                : "%s%s %s %s".formatted(where, property.getName(), property.getValue(), why);
+    }
+}

@@ -1,0 +1,14 @@
+package io.taffrail.service;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+
+class ScrapePropertiesTest {
+
+    @Test
+    void aNegativeLimitIsRejectedWithTheRemedy() {
+        assertThatThrownBy(() -> new ScrapeProperties(-1))
+                .hasMessage("taffrail.metrics.partitions-max -1 is negative: 0 gives sums only");
+    }
+}

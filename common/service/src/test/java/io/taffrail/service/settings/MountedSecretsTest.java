@@ -1,0 +1,44 @@
+package io.taffrail.service.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MountedSecretsTest {
+
+    @TempDir Path folder;
+
+    @Test
+    void keysAndPasswordsLieInTheFolderThatKafkasImagesHaveForThem() throws IOException {
+        Files.writeString(folder.resolve("creds"), "changeit\n");
+
+        assertThat(find("KAFKA_SSL_KEYSTORE_FILENAME", "ssl.keystore.filename", "node.jks"))
+                .isEqualTo(
+                        new Given(
+                                "ssl.keystore.location",
+                                folder.resolve("node.jks").toString(),
+                                "KAFKA_SSL_KEYSTORE_FILENAME"));
+        assertThat(find("KAFKA_SSL_KEY_CREDENTIALS", "ssl.key.credentials", "creds"))
+                .isEqualTo(new Given("ssl.key.password", "changeit", "KAFKA_SSL_KEY_CREDENTIALS"));
+        assertThat(find("KAFKA_NUM_PARTITIONS", "num.partitions", "6")).isNull();
+    }
+
+    @Test
+    void aPasswordThatIsNotMountedIsNamed() {
+        assertThatThrownBy(() -> find("KAFKA_SSL_KEY_CREDENTIALS", "ssl.key.credentials", "creds"))
+                .hasMessageStartingWith(
+                        "KAFKA_SSL_KEY_CREDENTIALS: the password in %s cannot be read",
+                        folder.resolve("creds"))
+                .hasMessageEndingWith("mount the file there, or set ssl.key.password");
+    }
+
+    private @Nullable Given find(String variable, String name, String file) {
+        return MountedSecrets.find(folder, variable, name, file);
+    }
+}

@@ -1,0 +1,78 @@
+package io.taffrail.service.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SettingsFileTest {
+
+    @TempDir Path directory;
+
+    @Test
+    void aFileIsReadHoweverItsEditorSavedIt() {
+        String text =
+                """
+                \uFEFF# Größe
+                num.partitions = 6\r
+                \r
+                ! an older comment
+                  log.dirs=/srv/Bücher  \r
+                log.retention.hours:24
+                process.roles=broker,\\
+                    controller
+                broker.rack\u00a0=\u00a0eu\\u002d1
+                super.users=
+                """;
+        assertThat(parse(text.getBytes(StandardCharsets.UTF_8)))
+                .containsExactly(
+                        new Given("num.partitions", "6", "f", 2),
+                        new Given("log.dirs", "/srv/Bücher", "f", 5),
+                        new Given("log.retention.hours", "24", "f", 6),
+                        new Given("process.roles", "broker,controller", "f", 7),
+                        new Given("broker.rack", "eu-1", "f", 9),
+                        new Given("super.users", "", "f", 10));
+    }
+
+    @Test
+    void aCommentMayBeInAnotherEncodingAndASettingMayNot() {
+        assertThat(parse("# Größe\na=b".getBytes(StandardCharsets.ISO_8859_1))).hasSize(1);
+        assertThatThrownBy(() -> parse("a=b\nc=ß".getBytes(StandardCharsets.ISO_8859_1)))
+                .hasMessage("f, line 2: this is not text in UTF-8: save the file in that encoding");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "[broker]|f, line 2: '[broker]' is not a setting: write name=value",
+                "=6|f, line 2: '=6' is not a setting: write name=value",
+                "a=\\users|f, line 2: \\u needs four digits after it: write a backslash as \\\\"
+            })
+    void aLineThatCannotBeReadIsNamed(String line, String message) {
+        assertThatThrownBy(() -> parse(("a=b\n" + line).getBytes(StandardCharsets.UTF_8)))
+                .hasMessage(message);
+    }
+
+    @Test
+    void aFileThatIsNotThereOrNoneIsNamed() throws Exception {
+        Path missing = directory.resolve("missing");
+        assertThatThrownBy(() -> SettingsFile.read(missing))
+                .hasMessage(
+                        "the settings file %s does not exist: check the name after --config",
+                        missing);
+        Path folder = Files.createDirectory(directory.resolve("folder"));
+        assertThatThrownBy(() -> SettingsFile.read(folder)).hasMessageContaining("is a folder");
+    }
+
+    private static List<Given> parse(byte[] bytes) {
+        return SettingsFile.parse("f", bytes);
+    }
+}

@@ -1,0 +1,239 @@
+package io.taffrail.gateway.rest.v3;
+
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.json.JsonArray;
+import io.taffrail.gateway.json.JsonObject;
+import io.taffrail.gateway.json.LenientBase64;
+import io.taffrail.gateway.json.Timestamps;
+import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.rest.RequestSchemas;
+import io.taffrail.gateway.rest.RequestSchemas.Chosen;
+import io.taffrail.protocol.records.RecordHeader;
+import io.taffrail.schema.format.Misfit;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A record as version 3 is sent it: {@code {"partition_id","headers":[{"name","value"}],
+ * "key":{"type","data"},"value":{"type","data"},"timestamp"}}, where null is the same as nothing.
+ *
+ * @param key the key's format, or null without a key
+ * @param value the same of the value
+ */
+record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType value) {
+
+    /**
+     * A format.
+     *
+     * @param schema null for one without a schema
+     */
+    record DataType(String name, @Nullable Chosen schema) {}
+
+    /** A record that cannot be read; the problem says which member. */
+    static final class Malformed extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        private final transient Problem problem;
+
+        Malformed(Problem problem) {
+            super(problem.detail(), null, false, false);
+            this.problem = problem;
+        }
+
+        /** What is not in the form of a record, which Confluent's proxy answers with 400. */
+        Malformed(String message) {
+            this(Problem.badRequest(message));
+        }
+
+        /** Data that is not what its type says, which is 422. */
+        static Malformed payload(String message) {
+            return new Malformed(RecordSender.payload(message));
+        }
+
+        Problem problem() {
+            return problem;
+        }
+    }
+
+    /** A key or a value: {@code data} in the format that {@code type} names. */
+    private record Data(DataType type, byte @Nullable [] bytes) {}
+
+    /**
+     * @param object one JSON object, as {@link JsonObject#isObject} says
+     * @param schemas finds those that the record names
+     */
+    static RecordBody read(byte[] object, int from, int to, long nowMs, RequestSchemas schemas)
+            throws Malformed {
+        Data key = null;
+        Data value = null;
+        List<RecordHeader> headers = List.of();
+        int partition = NewRecord.ANY_PARTITION;
+        long timestampMs = nowMs;
+        boolean hasValue = false;
+        String stranger = null;
+        var members = new JsonObject(object, from, to);
+        while (members.next()) {
+            hasValue |= members.name().equals("value");
+            if (members.isNull()) {
+                continue;
+            }
+            switch (members.name()) {
+                case "key" -> key = data(members, schemas);
+                case "value" -> value = data(members, schemas);
+                case "headers" -> headers = headers(members, object);
+                case "partition_id" -> partition = partition(members);
+                case "timestamp" -> timestampMs = timestamp(members);
+                case "id" -> {} // That of an entry in a batch.
+                default -> stranger = stranger == null ? members.name() : stranger;
+            }
+        }
+        if (stranger != null && !hasValue) {
+            throw new Malformed(
+                    "Unrecognized field: "
+                            + stranger
+                            + " is not a member of a record, and there is no value: write"
+                            + " {\"value\":{\"type\":\"JSON\",\"data\":..}}, and \"value\":null for a"
+                            + " tombstone");
+        }
+        return new RecordBody(
+                new NewRecord(
+                        key == null ? null : key.bytes(),
+                        value == null ? null : value.bytes(),
+                        headers,
+                        partition,
+                        timestampMs),
+                key == null ? null : key.type(),
+                value == null ? null : value.type());
+    }
+
+    private static Data data(JsonObject member, RequestSchemas schemas) throws Malformed {
+        String name = member.name();
+        if (!member.isObject()) {
+            throw new Malformed(
+                    name + " is not an object: write {\"type\":\"STRING\",\"data\":..}");
+        }
+        String type = null;
+        JsonObject data = null;
+        JsonObject members = member.object();
+        while (members.next()) {
+            if (members.name().equals("data")) {
+                data = members.member();
+            } else if (members.name().equals("type") && !members.isNull()) {
+                type = members.text().toUpperCase(Locale.ROOT);
+            }
+        }
+        DataType found =
+                type == null || SchemaOfData.TYPES.containsKey(type)
+                        ? SchemaOfData.find(member, type, schemas)
+                        : SchemaOfData.without(member, type);
+        if (data == null) {
+            throw new Malformed(
+                    name
+                            + " has no data: write {\"type\":\""
+                            + found.name()
+                            + "\",\"data\":..}, and \"data\":null for none");
+        }
+        return new Data(found, data.isNull() ? null : bytes(name, found, data));
+    }
+
+    private static byte[] bytes(String name, DataType type, JsonObject data) throws Malformed {
+        Chosen schema = type.schema();
+        if (schema == null) {
+            return bytes(name, type.name(), data);
+        }
+        try {
+            return schema.encoder().ofJson(data.raw());
+        } catch (Misfit e) {
+            throw Malformed.payload("the " + name + " " + e.getMessage());
+        }
+    }
+
+    private static byte[] bytes(String name, String type, JsonObject data) throws Malformed {
+        switch (type) {
+            case "JSON" -> {
+                return data.raw();
+            }
+            case "STRING" -> {
+                if (!data.isString()) {
+                    throw Malformed.payload(
+                            "data of " + name + " is " + data.text() + ": STRING is a string");
+                }
+                return data.text().getBytes(StandardCharsets.UTF_8);
+            }
+            case "BINARY" -> {
+                byte[] bytes = data.isString() ? LenientBase64.decode(data.text()) : null;
+                if (bytes == null) {
+                    throw new Malformed(
+                            "data of "
+                                    + name
+                                    + " is not a base64 string: use STRING for text, or encode it");
+                }
+                return bytes;
+            }
+            default ->
+                    throw Malformed.payload(
+                            "type "
+                                    + type
+                                    + " of "
+                                    + name
+                                    + " is not known: use BINARY, JSON, STRING, AVRO, JSONSCHEMA or"
+                                    + " PROTOBUF");
+        }
+    }
+
+    private static List<RecordHeader> headers(JsonObject member, byte[] bytes) throws Malformed {
+        if (!member.isArray()) {
+            throw new Malformed(
+                    "headers is not a list: write [{\"name\":\"n\",\"value\":\"base64\"}]");
+        }
+        List<RecordHeader> headers = new ArrayList<>();
+        JsonArray each = member.array();
+        while (each.next()) {
+            headers.add(header(each, bytes));
+        }
+        return headers;
+    }
+
+    private static RecordHeader header(JsonArray at, byte[] bytes) throws Malformed {
+        String name = null;
+        byte[] value = null;
+        boolean isKnown = at.isObject();
+        if (isKnown) {
+            var members = new JsonObject(bytes, at.start(), at.end());
+            while (members.next()) {
+                if (members.name().equals("name") && members.isString()) {
+                    name = members.text();
+                } else if (members.name().equals("value")) {
+                    value = members.isNull() ? null : bytes("a header", "BINARY", members.member());
+                } else {
+                    isKnown &= members.isNull();
+                }
+            }
+        }
+        if (name == null || !isKnown) {
+            throw new Malformed(
+                    "headers has " + at.text() + ": write {\"name\":\"n\",\"value\":\"base64\"}");
+        }
+        return new RecordHeader(name, value);
+    }
+
+    private static int partition(JsonObject member) throws Malformed {
+        Long number = member.isString() ? null : member.integer();
+        if (number == null || number < 0 || number > Integer.MAX_VALUE) {
+            throw new Malformed("partition_id is " + member.text() + ": give a number from 0");
+        }
+        return number.intValue();
+    }
+
+    private static long timestamp(JsonObject member) throws Malformed {
+        Long timestampMs = Timestamps.parse(member.text());
+        if (timestampMs == null || timestampMs < 0) {
+            throw new Malformed(
+                    "timestamp is " + member.text() + ": give one such as 2026-11-20T10:00:00Z");
+        }
+        return timestampMs;
+    }
+}

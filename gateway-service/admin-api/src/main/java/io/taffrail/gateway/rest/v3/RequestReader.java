@@ -1,0 +1,178 @@
+package io.taffrail.gateway.rest.v3;
+
+import io.taffrail.gateway.body.Body;
+import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.JsonFault;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpInputMessage;
+import org.springframework.http.HttpOutputMessage;
+import org.springframework.http.MediaType;
+import org.springframework.http.converter.AbstractHttpMessageConverter;
+import org.springframework.web.context.request.RequestAttributes;
+import org.springframework.web.context.request.RequestContextHolder;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.DeserializationProblemHandler;
+import tools.jackson.databind.exc.InvalidFormatException;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Reads what {@link Requests} has, and each {@link StrictRequest}. An unknown member is refused by
+ * its name, as in Confluent's proxy, because the request would not do what its client expects.
+ */
+public final class RequestReader extends AbstractHttpMessageConverter<Object> {
+
+    private static final JsonMapper JSON =
+            JsonMapper.builder()
+                    .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .addHandler(new NullsAreNothing())
+                    .build();
+
+    private final BodyReader bodies;
+
+    public RequestReader(BodyReader bodies) {
+        // The last one is Spring's type for a body without a Content-Type.
+        super(
+                MediaType.APPLICATION_JSON,
+                new MediaType("application", "*+json"),
+                MediaType.APPLICATION_OCTET_STREAM);
+        this.bodies = bodies;
+    }
+
+    /** Clients write null for what they leave out, also where it has another name here. */
+    private static final class NullsAreNothing extends DeserializationProblemHandler {
+        @Override
+        public boolean handleUnknownProperty(
+                DeserializationContext context,
+                JsonParser parser,
+                ValueDeserializer<?> deserializer,
+                Object target,
+                String name) {
+            return parser.currentToken() == JsonToken.VALUE_NULL;
+        }
+    }
+
+    @Override
+    protected boolean supports(Class<?> type) {
+        return type.getEnclosingClass() == Requests.class
+                || StrictRequest.class.isAssignableFrom(type);
+    }
+
+    @Override
+    public boolean canWrite(Class<?> type, @Nullable MediaType mediaType) {
+        return false;
+    }
+
+    @Override
+    protected void writeInternal(Object request, HttpOutputMessage to) {
+        throw new IllegalStateException("requests are only read");
+    }
+
+    @Override
+    protected Object readInternal(Class<?> type, HttpInputMessage message) throws IOException {
+        byte[] text = text(message);
+        JsonFault fault = JsonFault.of(text, 0, text.length);
+        if (fault != null) {
+            throw new ProblemException(Problem.badRequest("the body is not JSON at " + fault));
+        }
+        try {
+            Object request = JSON.readValue(text, type);
+            if (request == null) {
+                throw new ProblemException(Problem.badRequest("the body is null: send an object"));
+            }
+            return request;
+        } catch (UnrecognizedPropertyException e) {
+            throw new ProblemException(Problem.unprocessable(unknown(e)));
+        } catch (DatabindException e) {
+            throw new ProblemException(Problem.badRequest(mismatch(e)));
+        } catch (JacksonException e) {
+            throw new ProblemException(
+                    Problem.badRequest(path(e) + " is longer or larger than anything that fits"));
+        }
+    }
+
+    private byte[] text(HttpInputMessage message) throws IOException {
+        HttpHeaders headers = message.getHeaders();
+        var incoming =
+                new BodyReader.Incoming(
+                        message.getBody(),
+                        headers.getContentLength(),
+                        headers.getFirst(HttpHeaders.CONTENT_ENCODING),
+                        headers.getFirst(HttpHeaders.CONTENT_TYPE));
+        try {
+            Body body = bodies.readText(incoming);
+            // The parsed objects live as long as the request, so their memory counts until its end.
+            RequestContextHolder.currentRequestAttributes()
+                    .registerDestructionCallback(
+                            "taffrail.body", body::close, RequestAttributes.SCOPE_REQUEST);
+            return body.bytes();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ProblemException(Problem.overloaded("the gateway is shutting down"));
+        }
+    }
+
+    private static String unknown(UnrecognizedPropertyException e) {
+        String known =
+                e.getKnownPropertyIds().stream()
+                        .map(String::valueOf)
+                        .collect(Collectors.toCollection(TreeSet::new))
+                        .stream()
+                        .collect(Collectors.joining(", "));
+        return "Unrecognized field: " + path(e) + " is not known here: use " + known;
+    }
+
+    private static String mismatch(DatabindException e) {
+        String path = path(e);
+        String what = path.isEmpty() ? "the body" : path;
+        String found = e instanceof InvalidFormatException format ? " " + format.getValue() : "";
+        Class<?> wanted =
+                e instanceof MismatchedInputException other ? other.getTargetType() : null;
+        return what + found + " is not what belongs here: give " + inWords(wanted);
+    }
+
+    private static String inWords(@Nullable Class<?> type) {
+        if (type == null) {
+            return "a value of another kind";
+        }
+        if (type == Integer.class || type == int.class || type == Long.class) {
+            return "a whole number";
+        }
+        if (type == Boolean.class || type == boolean.class) {
+            return "true or false";
+        }
+        if (type == String.class) {
+            return "a string";
+        }
+        return Collection.class.isAssignableFrom(type) ? "a list" : "an object";
+    }
+
+    /** Where it stands, such as {@code data[1].name}. */
+    private static String path(JacksonException e) {
+        var path = new StringBuilder();
+        List<JacksonException.Reference> steps = e.getPath();
+        for (JacksonException.Reference step : steps) {
+            if (step.getPropertyName() == null) {
+                path.append('[').append(step.getIndex()).append(']');
+            } else {
+                path.append(path.isEmpty() ? "" : ".").append(step.getPropertyName());
+            }
+        }
+        return path.toString();
+    }
+}

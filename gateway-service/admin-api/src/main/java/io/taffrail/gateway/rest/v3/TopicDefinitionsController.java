@@ -1,0 +1,204 @@
+package io.taffrail.gateway.rest.v3;
+
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.ExampleObject;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.body.Body;
+import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.definition.DefinitionReader;
+import io.taffrail.gateway.definition.DefinitionText;
+import io.taffrail.gateway.definition.ImportPlan;
+import io.taffrail.gateway.definition.TopicChange;
+import io.taffrail.gateway.definition.TopicDefinition;
+import io.taffrail.gateway.rest.v3.OperationResources.ImportedTopic;
+import io.taffrail.gateway.rest.v3.OperationResources.TopicImport;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * Topics as files: what a GET gives can be kept, edited, and sent back with a PUT, to this cluster
+ * or to another one. Confluent's API has no such path.
+ */
+@RestController
+@RequestMapping("/v3/clusters/{cluster}/topic-definitions")
+@Tag(name = "topic definitions (v3)")
+public final class TopicDefinitionsController {
+
+    private static final int OBJECTIONS_NAMED_MAX = 10;
+    private static final String EXAMPLE =
+            """
+            {"topics":[{"name":"orders","partitions":6,"replicas":3,"settings":{"retention.ms":"86400000"}}]}\
+            """;
+
+    private final Cluster cluster;
+    private final TopicImports imports;
+    private final BodyReader bodies;
+
+    public TopicDefinitionsController(Cluster cluster, TopicImports imports, BodyReader bodies) {
+        this.cluster = cluster;
+        this.imports = imports;
+        this.bodies = bodies;
+    }
+
+    @Operation(
+            summary = "Export all topics",
+            description =
+                    "Name, partitions, replicas, and the settings that each topic has of its own."
+                            + " Topics of the cluster itself are left out.")
+    @GetMapping
+    void exportAll(HttpServletResponse response, @PathVariable("cluster") String clusterId)
+            throws IOException {
+        MetadataImage image = cluster.image(clusterId);
+        answer(
+                response,
+                DefinitionText.ofAll(
+                        cluster.topicsWithSettings(clusterId).stream()
+                                .filter(topic -> !topic.internal())
+                                .sorted(Comparator.comparing(TopicImage::name))
+                                .map(topic -> TopicDefinition.of(topic, image))
+                                .toList()));
+    }
+
+    @Operation(summary = "Export a topic")
+    @GetMapping("/{topic}")
+    void export(
+            HttpServletResponse response,
+            @PathVariable("cluster") String clusterId,
+            @PathVariable("topic") String name)
+            throws IOException {
+        TopicImage topic = cluster.topic(clusterId, name);
+        answer(response, DefinitionText.of(TopicDefinition.of(topic, cluster.image())));
+    }
+
+    private static void answer(HttpServletResponse response, byte[] text) throws IOException {
+        response.setContentType("application/json");
+        response.setContentLength(text.length);
+        response.getOutputStream().write(text);
+    }
+
+    @Operation(
+            summary = "Import topics",
+            description =
+                    "Creates topics that are missing, adds partitions, and gives topics the settings"
+                            + " that the file has. Topics that the file does not name stay as they"
+                            + " are, and none is deleted. Everything is checked first: when one part"
+                            + " cannot be done, nothing is changed, and the message names its line."
+                            + " Members that are left out change nothing.",
+            requestBody =
+                    @RequestBody(
+                            required = true,
+                            content =
+                                    @Content(
+                                            mediaType = "application/json",
+                                            examples = @ExampleObject(EXAMPLE))),
+            responses = {
+                @ApiResponse(responseCode = "200", description = "what has changed"),
+                @ApiResponse(
+                        responseCode = "400",
+                        description = "the line that cannot be imported, and why")
+            })
+    @PutMapping(produces = "application/json")
+    TopicImport importAll(
+            HttpServletRequest request,
+            @PathVariable("cluster") String clusterId,
+            @Parameter(description = "only say what would change")
+                    @RequestParam(name = DryRun.NAME, defaultValue = "false")
+                    boolean dryRun)
+            throws IOException, InterruptedException {
+        return apply(request, clusterId, read(request), dryRun);
+    }
+
+    @Operation(
+            summary = "Import a topic",
+            description = "As with many topics. The file has one, with the name of the path.")
+    @PutMapping(path = "/{topic}", produces = "application/json")
+    TopicImport importOne(
+            HttpServletRequest request,
+            @PathVariable("cluster") String clusterId,
+            @PathVariable("topic") String name,
+            @Parameter(description = "only say what would change")
+                    @RequestParam(name = DryRun.NAME, defaultValue = "false")
+                    boolean dryRun)
+            throws IOException, InterruptedException {
+        List<TopicDefinition> topics = read(request);
+        boolean isOfPath = topics.size() == 1 && topics.getFirst().name().equals(name);
+        if (!isOfPath) {
+            throw Cluster.invalid(
+                    "the path is about topic "
+                            + name
+                            + ", and the file about "
+                            + topics.stream()
+                                    .limit(OBJECTIONS_NAMED_MAX)
+                                    .map(TopicDefinition::name)
+                                    .collect(Collectors.joining(", "))
+                            + ": name the same topic in both, or leave it out of the path");
+        }
+        return apply(request, clusterId, topics, dryRun);
+    }
+
+    private List<TopicDefinition> read(HttpServletRequest request)
+            throws IOException, InterruptedException {
+        DryRun.refuseOtherWords(request);
+        try (Body body = bodies.readText(request)) {
+            return DefinitionReader.read(body.bytes());
+        } catch (IllegalArgumentException e) {
+            throw Cluster.invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private TopicImport apply(
+            HttpServletRequest request,
+            String clusterId,
+            List<TopicDefinition> topics,
+            boolean dryRun) {
+        topics.forEach(topic -> cluster.requireSettings(topic.name()));
+        ImportPlan plan = ImportPlan.of(topics, cluster.image(clusterId), cluster.configs());
+        if (!plan.objections().isEmpty()) {
+            throw Cluster.invalid(inShort(plan.objections()));
+        }
+        imports.check(plan.changes());
+        if (!dryRun) {
+            imports.carryOut(plan.changes());
+        }
+        int created = (int) plan.changes().stream().filter(TopicChange::isNew).count();
+        return new TopicImport(
+                "KafkaTopicImport",
+                Addresses.of(request, clusterId).topicDefinitions(),
+                clusterId,
+                dryRun,
+                created,
+                plan.changes().size() - created,
+                plan.unchangedCount(),
+                plan.changes().stream()
+                        .map(change ->
+                                new ImportedTopic(
+                                        change.wanted().name(),
+                                        change.isNew(),
+                                        change.mayDeleteRecords(),
+                                        change.differences()))
+                        .toList());
+    }
+
+    private static String inShort(List<String> objections) {
+        String named =
+                objections.stream().limit(OBJECTIONS_NAMED_MAX).collect(Collectors.joining("\n"));
+        int more = objections.size() - OBJECTIONS_NAMED_MAX;
+        return more > 0 ? named + "\nand " + more + " more" : named;
+    }
+}

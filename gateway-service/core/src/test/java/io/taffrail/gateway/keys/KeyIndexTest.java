@@ -1,0 +1,60 @@
+package io.taffrail.gateway.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.taffrail.protocol.records.KeyHash;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class KeyIndexTest {
+
+    private static final int STEPS = 200_000;
+
+    /** Keys of few hashes lie side by side, where a gap that is closed wrongly would show. */
+    @Test
+    void itAnswersAsAMapDoes() {
+        long seed = Long.getLong("seed", new Random().nextLong());
+        var random = new Random(seed);
+        var index = new KeyIndex();
+        Map<KeyHash, Long> expected = new HashMap<>();
+        for (int step = 0; step < STEPS; step++) {
+            KeyHash key = key(random);
+            if (random.nextInt(3) == 0) {
+                index.remove(key);
+                expected.remove(key);
+            } else {
+                if (index.isFull()) {
+                    index.grow();
+                }
+                index.put(key, step);
+                expected.put(key, (long) step);
+            }
+            KeyHash other = key(random);
+            assertThat(index.get(other))
+                    .as("seed %d, step %d", seed, step)
+                    .isEqualTo(expected.getOrDefault(other, KeyIndex.NONE));
+        }
+        assertThat(index.size()).as("seed %d", seed).isEqualTo(expected.size());
+        expected.forEach(
+                (key, offset) -> assertThat(index.get(key)).as("seed %d", seed).isEqualTo(offset));
+    }
+
+    private static KeyHash key(Random random) {
+        long high = random.nextBoolean() ? random.nextLong() : (long) random.nextInt(50) << 57;
+        return new KeyHash(high, random.nextInt(40));
+    }
+
+    @Test
+    void aKeyHasTheSameHashWhereverItLies() {
+        byte[] bytes = "xxapplexx".getBytes();
+        var apart = ByteBuffer.wrap("apple".getBytes());
+        assertThat(KeyHash.of(ByteBuffer.wrap(bytes, 2, 5))).isEqualTo(KeyHash.of(apart));
+        assertThat(KeyHash.of(ByteBuffer.wrap(bytes).slice(2, 5))).isEqualTo(KeyHash.of(apart));
+        assertThat(KeyHash.of(ByteBuffer.allocateDirect(5).put(apart.duplicate()).flip()))
+                .isEqualTo(KeyHash.of(apart));
+        assertThat(KeyHash.of(apart).high()).isNotEqualTo(KeyHash.of(apart).low());
+    }
+}

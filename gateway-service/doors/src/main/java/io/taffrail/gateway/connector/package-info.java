@@ -1,7 +1,0 @@
-/**
- * Tomcat's connector for a gateway: idle connections have no buffers. It runs on Tomcat's threads.
- */
-@NullMarked
-package io.taffrail.gateway.connector;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,212 @@
+package io.taffrail.gateway.body;
+
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.memory.HeldBytes;
+import io.taffrail.gateway.memory.RequestMemory;
+import io.taffrail.gateway.memory.ReservedMemory;
+import io.taffrail.kernel.fault.Rejected;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads bodies under the bound of the memory that there is for them. A small one is read at once. A
+ * large one waits for memory before it is read, so its sender sees a slow connection. It is held
+ * outside of the heap until it is complete.
+ */
+public final class BodyReader {
+
+    /** The records of an array are produced in portions of this size. */
+    public static final int PORTION_BYTES = 512 * 1024;
+
+    /** What a portion takes beside the body: its records, their batch and its copy. */
+    private static final int PORTION_HEAP_BYTES = 4 * PORTION_BYTES;
+
+    /** The body, the batch that it becomes, and the copy that is sent. */
+    private static final int HEAP_PER_BYTE = 3;
+
+    /** The same for a body of which only some elements at a time become records. */
+    private static final int HEAP_PER_BYTE_OF_ELEMENTS = 1;
+
+    /**
+     * After so many bytes other requests get their turn: a virtual thread keeps its processor while
+     * it need not wait for its client.
+     */
+    private static final int YIELD_BYTES = 256 * 1024;
+
+    private final RequestMemory memory;
+    private final int bytesMax;
+    private final Set<ArrivingBody> arriving = ConcurrentHashMap.newKeySet();
+
+    public BodyReader(RequestMemory memory, int bytesMax) {
+        this.memory = memory;
+        this.bytesMax = bytesMax;
+    }
+
+    /**
+     * A body that has not been read.
+     *
+     * @param announcedBytes -1 when its length is not known
+     * @param encoding how it is packed, or null
+     */
+    public record Incoming(
+            InputStream bytes,
+            long announcedBytes,
+            @Nullable String encoding,
+            @Nullable String contentType) {
+
+        static Incoming of(HttpServletRequest request) throws IOException {
+            return new Incoming(
+                    request.getInputStream(),
+                    request.getContentLengthLong(),
+                    request.getHeader("Content-Encoding"),
+                    request.getContentType());
+        }
+    }
+
+    /** Once a second: looks for clients that are silent while others wait. */
+    public void tick() {
+        boolean isWanted = memory.held().waitingCount() > 0;
+        arriving.forEach(body -> body.tick(isWanted));
+    }
+
+    public RequestMemory memory() {
+        return memory;
+    }
+
+    /** The most bytes that a body may have, and a record of a stream. */
+    public int bytesMax() {
+        return bytesMax;
+    }
+
+    /** The uncompressed body. */
+    public Body read(HttpServletRequest request) throws IOException, InterruptedException {
+        return isSmall(request)
+                ? new Body(RequestBody.read(request, bytesMax), null)
+                : onHeap(hold(Incoming.of(request), false), HEAP_PER_BYTE, 0);
+    }
+
+    /** The body as UTF-8. */
+    public Body readText(HttpServletRequest request) throws IOException, InterruptedException {
+        return isSmall(request)
+                ? new Body(TextBody.read(request, bytesMax), null)
+                : onHeap(hold(Incoming.of(request), true), HEAP_PER_BYTE, 0);
+    }
+
+    /** The same of a body whose first bytes were already read. */
+    public Body readText(Incoming body) throws IOException, InterruptedException {
+        return onHeap(hold(body, true), HEAP_PER_BYTE, 0);
+    }
+
+    /** The same of an array, whose elements are sent a few at a time. */
+    public Body readElements(HttpServletRequest request) throws IOException, InterruptedException {
+        return isSmall(request)
+                ? new Body(TextBody.read(request, bytesMax), null)
+                : onHeap(
+                        hold(Incoming.of(request), true),
+                        HEAP_PER_BYTE_OF_ELEMENTS,
+                        PORTION_HEAP_BYTES);
+    }
+
+    /** The body as UTF-8; only a small one is on the heap. */
+    public HeldBytes holdText(HttpServletRequest request) throws IOException, InterruptedException {
+        return hold(Incoming.of(request), true);
+    }
+
+    private static boolean isSmall(HttpServletRequest request) {
+        long announced = request.getContentLengthLong();
+        return announced >= 0 && announced <= HeldBytes.FIRST_BYTES && !isPacked(request);
+    }
+
+    private static boolean isPacked(HttpServletRequest request) {
+        return request.getHeader("Content-Encoding") != null;
+    }
+
+    private Body onHeap(HeldBytes body, int heapPerByte, int heapBytes)
+            throws InterruptedException {
+        try (body) {
+            ReservedMemory heap =
+                    body.size() <= HeldBytes.FIRST_BYTES
+                            ? null
+                            : memory.sending().takeToGoOn(heapPerByte * body.size() + heapBytes);
+            return new Body(body.toArray(), heap);
+        }
+    }
+
+    private HeldBytes hold(Incoming incoming, boolean isText)
+            throws IOException, InterruptedException {
+        HeldBytes held = memory.hold();
+        boolean isWhole = false;
+        try (InputStream body = open(incoming, isText)) {
+            boolean isLengthKnown = incoming.announcedBytes() >= 0 && incoming.encoding() == null;
+            fill(held, body, isLengthKnown ? incoming.announcedBytes() : bytesMax);
+            isWhole = true;
+            return held;
+        } catch (ZipException | EOFException e) {
+            if (incoming.encoding() != null) {
+                throw RequestBody.notAsEncoded(incoming.encoding());
+            }
+            throw e;
+        } finally {
+            if (!isWhole) {
+                held.close();
+            }
+        }
+    }
+
+    private InputStream open(Incoming incoming, boolean isText) throws IOException {
+        if (isText) {
+            TextBody.requireKnownCharset(incoming.contentType());
+        }
+        InputStream body =
+                RequestBody.open(
+                        incoming.bytes(), incoming.encoding(), incoming.announcedBytes(), bytesMax);
+        return isText ? TextBody.open(body, incoming.contentType()) : body;
+    }
+
+    private void fill(HeldBytes held, InputStream body, long expectedBytes)
+            throws IOException, InterruptedException {
+        byte[] part = new byte[(int) Math.min(expectedBytes + 1, HeldBytes.FIRST_BYTES)];
+        int n = body.read(part);
+        while (n >= 0 && held.size() + n <= HeldBytes.FIRST_BYTES) {
+            held.append(part, 0, n);
+            n = body.read(part);
+        }
+        if (n < 0) {
+            return;
+        }
+        Rejected none = held.reserve(expectedBytes);
+        if (none != null) {
+            throw new ProblemException(Problem.of(none));
+        }
+        var arrivingBody = new ArrivingBody(held);
+        arriving.add(arrivingBody);
+        try {
+            fillOn(arrivingBody, body, part, n);
+        } finally {
+            arriving.remove(arrivingBody);
+            arrivingBody.end();
+        }
+        arrivingBody.requireMemory();
+        held.trim();
+    }
+
+    private static void fillOn(ArrivingBody held, InputStream body, byte[] part, int firstLength)
+            throws IOException {
+        int sinceYield = 0;
+        for (int n = firstLength; n >= 0; n = body.read(part)) {
+            held.append(part, n);
+            sinceYield += n;
+            if (sinceYield >= YIELD_BYTES) {
+                sinceYield = 0;
+                Thread.yield();
+            }
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package io.taffrail.gateway.body;
+
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a body under a bound. A body with a Content-Length above it is refused before a byte is
+ * read. Another one is refused as soon as its uncompressed bytes pass the bound.
+ */
+public final class RequestBody {
+
+    private static final String CONTENT_ENCODING = "Content-Encoding";
+    private static final int FIRST_BYTES = 8 * 1024;
+
+    private enum ContentEncoding {
+        IDENTITY,
+        GZIP,
+        ZSTD
+    }
+
+    private RequestBody() {}
+
+    public static byte[] read(HttpServletRequest request, int bytesMax) throws IOException {
+        long announced = request.getContentLengthLong();
+        if (announced > bytesMax) {
+            throw tooLarge("has " + announced + " bytes, more", bytesMax);
+        }
+        if (announced == 0) {
+            return new byte[0];
+        }
+        String encoding = request.getHeader(CONTENT_ENCODING);
+        if (announced > 0 && encoding == null) {
+            try (InputStream body = request.getInputStream()) {
+                return readExactly(body, (int) announced);
+            }
+        }
+        return read(request.getInputStream(), encoding, bytesMax);
+    }
+
+    /** The same of a stream whose length nothing has announced. */
+    public static byte[] read(InputStream packed, @Nullable String encoding, int bytesMax)
+            throws IOException {
+        try (InputStream body = open(packed, encoding)) {
+            return readBounded(body, bytesMax);
+        } catch (ZipException | EOFException e) {
+            throw notAsEncoded(encoding);
+        }
+    }
+
+    /** The bytes of {@link #read} as they come, under the same bound. */
+    static InputStream open(
+            InputStream packed, @Nullable String encoding, long announced, int bytesMax)
+            throws IOException {
+        if (announced > bytesMax) {
+            throw tooLarge("has " + announced + " bytes, more", bytesMax);
+        }
+        return new Bounded(open(packed, encoding), bytesMax);
+    }
+
+    /** Refuses to give more than its bound. */
+    private static final class Bounded extends FilterInputStream {
+
+        private final int bytesMax;
+        private int given;
+
+        Bounded(InputStream in, int bytesMax) {
+            super(in);
+            this.bytesMax = bytesMax;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+        }
+
+        @Override
+        public int read(byte[] bytes, int from, int length) throws IOException {
+            int count = super.read(bytes, from, length);
+            given += Math.max(count, 0);
+            if (given > bytesMax) {
+                throw tooLarge("has more", bytesMax);
+            }
+            return count;
+        }
+    }
+
+    /**
+     * The body's bytes with its Content-Encoding undone. May wait for the first of them.
+     *
+     * @throws ZipException from here or from reading, when the body is not encoded as it says;
+     *     {@link #notAsEncoded} puts it in words
+     */
+    public static InputStream open(HttpServletRequest request) throws IOException {
+        return open(request.getInputStream(), request.getHeader(CONTENT_ENCODING));
+    }
+
+    private static InputStream open(InputStream packed, @Nullable String encoding)
+            throws IOException {
+        return switch (encoding(encoding)) {
+            case IDENTITY -> packed;
+            case GZIP -> new GZIPInputStream(packed, FIRST_BYTES);
+            case ZSTD -> new ZstdBody(packed);
+        };
+    }
+
+    /** Refuses an encoding that {@link #open} cannot undo, without touching the body. */
+    public static void requireKnownEncoding(HttpServletRequest request) {
+        encoding(request.getHeader(CONTENT_ENCODING));
+    }
+
+    public static ProblemException notAsEncoded(HttpServletRequest request) {
+        return notAsEncoded(request.getHeader(CONTENT_ENCODING));
+    }
+
+    static ProblemException notAsEncoded(@Nullable String encoding) {
+        String name = encoding(encoding).name().toLowerCase(Locale.ROOT);
+        return new ProblemException(
+                Problem.badRequest(
+                        "the body says Content-Encoding: "
+                                + name
+                                + " and is not whole "
+                                + name
+                                + ": pack it so, or leave out the header"));
+    }
+
+    private static ContentEncoding encoding(@Nullable String encoding) {
+        if (encoding == null) {
+            return ContentEncoding.IDENTITY;
+        }
+        return switch (encoding.strip().toLowerCase(Locale.ROOT)) {
+            case "identity" -> ContentEncoding.IDENTITY;
+            case "gzip", "x-gzip" -> ContentEncoding.GZIP;
+            case "zstd" -> ContentEncoding.ZSTD;
+            default ->
+                    throw new ProblemException(
+                            Problem.unsupportedMediaType(
+                                    "Content-Encoding "
+                                            + encoding
+                                            + " is not supported: use gzip, zstd or none"));
+        };
+    }
+
+    private static byte[] readExactly(InputStream body, int length) throws IOException {
+        byte[] bytes = new byte[length];
+        int read = body.readNBytes(bytes, 0, length);
+        return read == length ? bytes : Arrays.copyOf(bytes, read);
+    }
+
+    private static byte[] readBounded(InputStream body, int bytesMax) throws IOException {
+        var gathered = new ByteArrayOutputStream(FIRST_BYTES);
+        byte[] part = new byte[FIRST_BYTES];
+        for (int n = body.read(part); n >= 0; n = body.read(part)) {
+            if (gathered.size() + n > bytesMax) {
+                throw tooLarge("has more", bytesMax);
+            }
+            gathered.write(part, 0, n);
+        }
+        return gathered.toByteArray();
+    }
+
+    private static ProblemException tooLarge(String what, int bytesMax) {
+        return new ProblemException(
+                Problem.tooLarge(
+                        "the body "
+                                + what
+                                + " than the limit, which is "
+                                + bytesMax
+                                + " bytes: send it in parts, or raise"
+                                + " taffrail.gateway.body-bytes-max"));
+    }
+}

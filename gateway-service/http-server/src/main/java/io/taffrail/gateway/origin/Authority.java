@@ -1,0 +1,68 @@
+package io.taffrail.gateway.origin;
+
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A host and a port as they stand in an address, in lower case.
+ *
+ * @param host without the brackets of IPv6 and without a dot at its end
+ * @param port {@link #NO_PORT} where none is given
+ */
+record Authority(String host, int port) {
+
+    static final int NO_PORT = -1;
+
+    private static final int PORT_MAX = 65_535;
+
+    /** Suffixes that cannot be registered in the public DNS. */
+    private static final List<String> PRIVATE_ENDINGS =
+            List.of(".localhost", ".local", ".internal", ".lan", ".home.arpa", ".test");
+
+    /** Null for what is not a host with or without a port. */
+    static @Nullable Authority parse(@Nullable String text) {
+        if (text == null) {
+            return null;
+        }
+        String plain = text.strip().toLowerCase(Locale.ROOT);
+        int bracket = plain.lastIndexOf(']');
+        int colon = plain.indexOf(':', bracket + 1);
+        String host = colon < 0 ? plain : plain.substring(0, colon);
+        if (bracket >= 0) {
+            boolean isBracketed = host.startsWith("[") && host.endsWith("]");
+            host = isBracketed ? host.substring(1, host.length() - 1) : "";
+        }
+        while (host.endsWith(".")) {
+            host = host.substring(0, host.length() - 1);
+        }
+        int port = colon < 0 ? NO_PORT : port(plain.substring(colon + 1));
+        boolean isHost = !host.isEmpty() && host.chars().noneMatch(c -> "/@?# ".indexOf(c) >= 0);
+        return isHost && port >= NO_PORT ? new Authority(host, port) : null;
+    }
+
+    private static int port(String digits) {
+        try {
+            int port = Integer.parseUnsignedInt(digits);
+            return port <= PORT_MAX ? port : Integer.MIN_VALUE;
+        } catch (NumberFormatException e) {
+            return Integer.MIN_VALUE;
+        }
+    }
+
+    int portOr(int otherwise) {
+        return port == NO_PORT ? otherwise : port;
+    }
+
+    /**
+     * Whether anyone could have registered that name in the public DNS, and so choose its address.
+     * This excludes IP addresses, names without a dot (as in Compose), and private suffixes.
+     */
+    boolean isPublicName() {
+        int dot = host.lastIndexOf('.');
+        if (dot < 0 || host.indexOf(':') >= 0 || Character.isDigit(host.charAt(dot + 1))) {
+            return false;
+        }
+        return PRIVATE_ENDINGS.stream().noneMatch(host::endsWith);
+    }
+}

@@ -1,0 +1,130 @@
+package io.taffrail.gateway.origin;
+
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import jakarta.servlet.http.HttpServletRequest;
+import java.net.URI;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.server.ServletServerHttpRequest;
+import org.springframework.web.util.ForwardedHeaderUtils;
+
+/**
+ * The address at which the client reached this node. Behind a proxy it is the proxy's address, from
+ * {@code Forwarded} or {@code X-Forwarded-*}.
+ */
+public final class ClientAddress {
+
+    private static final String PREFIX = "X-Forwarded-Prefix";
+    private static final List<String> NAMING =
+            List.of(
+                    "Forwarded",
+                    "X-Forwarded-Host",
+                    "X-Forwarded-Proto",
+                    "X-Forwarded-Port",
+                    "X-Forwarded-Ssl");
+    private static final List<String> PLACING =
+            List.of("Forwarded", "X-Forwarded-Host", "X-Forwarded-Port");
+    private static final List<String> TELLING = List.of("X-Forwarded-For", "X-Real-IP", "Via");
+
+    /** Characters that need no escape in a path, so that the prefix can be part of any answer. */
+    private static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9._~!$&'()*+,;=:@%-]+)*");
+
+    private ClientAddress() {}
+
+    /** Such as {@code https://api.example.org/kafka}, without a slash at its end. */
+    public static String base(HttpServletRequest request) {
+        return origin(request) + prefix(request);
+    }
+
+    /**
+     * Refuses invalid addresses before the request has an effect. Otherwise an answer could fail
+     * because of its links after the record was written.
+     */
+    static void requireUsable(HttpServletRequest request) {
+        if (isNamed(request) || request.getHeader(PREFIX) != null) {
+            base(request);
+        }
+    }
+
+    private static boolean isNamed(HttpServletRequest request) {
+        for (String name : NAMING) {
+            if (request.getHeader(name) != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The path below which a proxy serves this node; empty without one. */
+    public static String prefix(HttpServletRequest request) {
+        if (request.getHeader(PREFIX) == null) {
+            return "";
+        }
+        var prefix = new StringBuilder();
+        var headers = request.getHeaders(PREFIX);
+        while (headers.hasMoreElements()) {
+            for (String part : headers.nextElement().split(",", -1)) {
+                String plain = part.strip().replaceAll("^/+|/+$", "");
+                prefix.append(plain.isEmpty() ? "" : "/" + plain);
+            }
+        }
+        if (!PATH.matcher(prefix).matches()) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            PREFIX
+                                    + " "
+                                    + prefix
+                                    + " is not a path: have the proxy send one such as /kafka"));
+        }
+        return prefix.toString();
+    }
+
+    private static String origin(HttpServletRequest request) {
+        String asked = request.getRequestURL().toString();
+        String direct = asked.substring(0, asked.length() - request.getRequestURI().length());
+        if (!isNamed(request)) {
+            return direct;
+        }
+        var headers = new ServletServerHttpRequest(request).getHeaders();
+        try {
+            URI uri = URI.create(direct);
+            var told = ForwardedHeaderUtils.adaptFromForwardedHeaders(uri, headers);
+            // A proxy that reports only the scheme has passed on the client's Host, with its port.
+            if (PLACING.stream().allMatch(name -> request.getHeader(name) == null)) {
+                told.port(uri.getPort());
+            }
+            return told.build().toUriString();
+        } catch (IllegalArgumentException e) {
+            String sent =
+                    NAMING.stream()
+                            .filter(name -> request.getHeader(name) != null)
+                            .map(name -> name + ": " + request.getHeader(name))
+                            .collect(Collectors.joining(", "));
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "no address comes of "
+                                    + sent
+                                    + ": have the proxy send a host and a number as its port"));
+        }
+    }
+
+    /**
+     * The address that the client used, as a proxy reports it, or null. Without a port it may be
+     * the default port of either scheme, since many proxies report only the host.
+     */
+    static @Nullable Authority byProxy(HttpServletRequest request) {
+        if (!isNamed(request)) {
+            return null;
+        }
+        String origin = origin(request);
+        return Authority.parse(origin.substring(origin.indexOf("://") + 3));
+    }
+
+    static boolean isProxied(HttpServletRequest request) {
+        return isNamed(request)
+                || TELLING.stream().anyMatch(name -> request.getHeader(name) != null);
+    }
+}

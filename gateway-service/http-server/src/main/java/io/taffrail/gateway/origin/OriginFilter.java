@@ -1,0 +1,140 @@
+package io.taffrail.gateway.origin;
+
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.http.ProxyErrors;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.cors.CorsUtils;
+
+/** Refuses requests from pages of foreign origins, on all paths. */
+public final class OriginFilter extends HttpFilter {
+    private static final long serialVersionUID = 1L;
+
+    private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
+    private static final String REMEDY =
+            AllowedOrigins.SETTING + " (TAFFRAIL_GATEWAY_ALLOWEDORIGINS)";
+
+    private static final String FOREIGN = OriginFilter.class.getName() + ".foreign";
+
+    private final transient OriginRules rules;
+    private final transient CrossOriginHeaders headers;
+
+    /**
+     * @param isLoopback whether only this machine can connect
+     * @param advertisedHost the host name that this node advertises
+     */
+    public OriginFilter(
+            AllowedOrigins allowed, boolean isLoopback, @Nullable String advertisedHost) {
+        this.rules = new OriginRules(allowed, isLoopback, advertisedHost);
+        this.headers = new CrossOriginHeaders(allowed);
+    }
+
+    /**
+     * Whether a page of another origin has sent the request, and not a program or a page of this
+     * node. A browser may add its user's cookies to it.
+     */
+    public static boolean isOfForeignPage(HttpServletRequest request) {
+        return request.getAttribute(FOREIGN) != null;
+    }
+
+    @Override
+    protected void doFilter(
+            HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        try {
+            answer(request, response, chain);
+        } catch (ProblemException e) {
+            ProxyErrors.answerProblem(request, response, e.problem());
+        }
+    }
+
+    private void answer(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        String origin = request.getHeader("Origin");
+        String site = request.getHeader("Sec-Fetch-Site");
+        Authority host = Authority.parse(request.getHeader("Host"));
+        if (!request.isSecure() && rules.isStrange(host, request.getLocalPort())) {
+            throw forbidden(strange(request));
+        }
+        ClientAddress.requireUsable(request);
+        WebHookHandshake.answer(request, response);
+        if (origin == null && site == null) {
+            chain.doFilter(request, response);
+            return;
+        }
+        var asked =
+                new RequestOrigin(
+                        origin,
+                        site,
+                        host,
+                        origin == null ? null : ClientAddress.byProxy(request),
+                        ClientAddress.isProxied(request),
+                        isChange(request, response));
+        OriginDecision decision = rules.judge(asked);
+        if (decision != OriginDecision.WELCOME) {
+            request.setAttribute(FOREIGN, true);
+        }
+        switch (decision) {
+            case WELCOME, UNREADABLE -> {
+                boolean isPreflight = CorsUtils.isPreFlightRequest(request);
+                chain.doFilter(isPreflight ? new PlainOptions(request) : request, response);
+            }
+            case ALLOWED -> {
+                if (headers.write(request, response)) {
+                    chain.doFilter(request, response);
+                }
+            }
+            case REFUSED -> throw forbidden(elsewhere(origin));
+        }
+    }
+
+    /** Reading as a member of a group commits offsets, so it counts as a change. */
+    private static boolean isChange(HttpServletRequest request, HttpServletResponse response) {
+        if (!READING.contains(request.getMethod()) || request.getHeader("Upgrade") != null) {
+            return true;
+        }
+        var call = new HttpCall(request, response);
+        boolean isConsumers = call.path().startsWith("/consumers/");
+        return request.getMethod().equals("GET") && (isConsumers || call.query("group") != null);
+    }
+
+    private static String elsewhere(@Nullable String origin) {
+        if (origin == null || origin.equals(AllowedOrigins.NONE)) {
+            return "a page without an origin may not change anything or open a socket here:"
+                    + " serve it from a web server, and add its origin to "
+                    + REMEDY;
+        }
+        return "a page from "
+                + origin
+                + " may not change anything or open a socket here: add "
+                + origin
+                + " to "
+                + REMEDY
+                + "; if it is this node's own page, have the proxy send X-Forwarded-Host";
+    }
+
+    private static String strange(HttpServletRequest request) {
+        String host = request.getHeader("Host");
+        return "this node accepts connections of this machine only, and "
+                + host
+                + " may be a name that another person controls: use localhost:"
+                + request.getLocalPort()
+                + ", or add http://"
+                + host
+                + " to "
+                + REMEDY;
+    }
+
+    private static ProblemException forbidden(String detail) {
+        return new ProblemException(
+                new Problem(403, 40301, "forbidden-origin", "Forbidden", detail, false));
+    }
+}

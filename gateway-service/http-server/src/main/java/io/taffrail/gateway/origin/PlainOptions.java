@@ -1,0 +1,23 @@
+package io.taffrail.gateway.origin;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A preflight request without its header, after the origin was checked. Spring would answer the
+ * preflight with an empty 403; a plain OPTIONS gets the list of methods.
+ */
+final class PlainOptions extends HttpServletRequestWrapper {
+
+    private static final String ASKED_METHOD = "Access-Control-Request-Method";
+
+    PlainOptions(HttpServletRequest request) {
+        super(request);
+    }
+
+    @Override
+    public @Nullable String getHeader(String name) {
+        return name.equalsIgnoreCase(ASKED_METHOD) ? null : super.getHeader(name);
+    }
+}

@@ -1,0 +1,44 @@
+package io.taffrail.gateway.origin;
+
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.regex.Pattern;
+
+/**
+ * The request with which a sender asks whether the receiver wants its events (CloudEvents, HTTP 1.1
+ * Web Hooks for Event Delivery, section 4). Every path that takes records accepts them, at any
+ * rate.
+ */
+final class WebHookHandshake {
+
+    private static final Pattern DOOR = Pattern.compile("/topics/[^/]+/records/?");
+    private static final Pattern RATE = Pattern.compile("0*[1-9][0-9]*");
+
+    private WebHookHandshake() {}
+
+    /** Adds the consent; the rest of the answer is that to any OPTIONS. */
+    static void answer(HttpServletRequest request, HttpServletResponse response) {
+        if (!request.getMethod().equals("OPTIONS")) {
+            return;
+        }
+        String sender = request.getHeader("WebHook-Request-Origin");
+        // A value with a scheme is the origin of a page, and would be refused as one.
+        if (sender == null
+                || !OriginRules.isSendersName(sender)
+                || !DOOR.matcher(request.getRequestURI()).matches()) {
+            return;
+        }
+        String rate = request.getHeader("WebHook-Request-Rate");
+        if (rate != null && !RATE.matcher(rate.strip()).matches()) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "WebHook-Request-Rate "
+                                    + rate
+                                    + " is not a number of requests per minute: send one from 1"));
+        }
+        response.setHeader("WebHook-Allowed-Origin", sender);
+        response.setHeader("WebHook-Allowed-Rate", "*");
+    }
+}

@@ -1,0 +1,39 @@
+package io.taffrail.gateway.origin;
+
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The origin of a page, as browsers write it: {@code https://app.example.com:8443}. */
+record WebOrigin(String scheme, Authority authority) {
+
+    private static final Map<String, Integer> PORTS = Map.of("http", 80, "https", 443);
+    private static final String BEHIND_SCHEME = "://";
+
+    /** Null for what is not an origin. */
+    static @Nullable WebOrigin parse(String text) {
+        int end = text.indexOf(BEHIND_SCHEME);
+        if (end <= 0) {
+            return null;
+        }
+        String scheme = text.substring(0, end).strip().toLowerCase(Locale.ROOT);
+        Authority authority = Authority.parse(text.substring(end + BEHIND_SCHEME.length()));
+        return authority == null ? null : new WebOrigin(scheme, authority).withPort();
+    }
+
+    /** Browsers leave the usual port out, and people may write it. */
+    private WebOrigin withPort() {
+        int usual = PORTS.getOrDefault(scheme, Authority.NO_PORT);
+        return new WebOrigin(scheme, new Authority(authority.host(), authority.portOr(usual)));
+    }
+
+    /**
+     * Whether that host and port serve the page. The scheme is left out: a proxy that takes off the
+     * encryption often does not say so.
+     */
+    boolean isServedAt(@Nullable Authority other) {
+        return other != null
+                && authority.host().equals(other.host())
+                && authority.port() == other.portOr(PORTS.getOrDefault(scheme, Authority.NO_PORT));
+    }
+}

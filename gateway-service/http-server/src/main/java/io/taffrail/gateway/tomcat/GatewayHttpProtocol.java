@@ -1,0 +1,32 @@
+package io.taffrail.gateway.tomcat;
+
+import org.apache.coyote.Request;
+import org.apache.coyote.Response;
+import org.apache.coyote.http11.Http11NioProtocol;
+
+/**
+ * HTTP/1.1 over a {@link GatewayEndpoint}. Tomcat makes it by its name.
+ *
+ * <p>It packs the JSON of the dashboard and of the administration for clients that accept it. What
+ * carries records is left alone: streams must arrive at once, and many records are packed already.
+ */
+public final class GatewayHttpProtocol extends Http11NioProtocol {
+
+    private static final int PACKED_BYTES_MIN = 1_024;
+
+    public GatewayHttpProtocol() {
+        super(new GatewayEndpoint());
+        setCompression("on");
+        setCompressionMinSize(PACKED_BYTES_MIN);
+        setCompressibleMimeType("application/json,text/html");
+    }
+
+    @Override
+    public boolean useCompression(Request request, Response response) {
+        String path = request.requestURI().toString();
+        boolean isLookedAt = "GET".equals(request.getMethod());
+        return isLookedAt
+                && (path.startsWith("/ui/") || path.startsWith("/v3/"))
+                && super.useCompression(request, response);
+    }
+}

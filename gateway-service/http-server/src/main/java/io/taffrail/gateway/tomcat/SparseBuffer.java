@@ -1,0 +1,89 @@
+package io.taffrail.gateway.tomcat;
+
+import java.nio.ByteBuffer;
+
+/**
+ * One direction of a connection: bytes are put in, then taken out. It has memory from the first
+ * byte until it is released. One thread at a time.
+ */
+final class SparseBuffer {
+
+    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+
+    private final int bytes;
+    private volatile ByteBuffer buffer = NOTHING;
+    private volatile boolean isFilling = true;
+
+    SparseBuffer(int bytes) {
+        this.bytes = bytes;
+    }
+
+    /** The memory, ready for what was begun last: to be filled or to be emptied. */
+    ByteBuffer memory() {
+        if (buffer == NOTHING) {
+            buffer = ByteBuffer.allocate(bytes);
+            if (!isFilling) {
+                buffer.flip();
+            }
+        }
+        return buffer;
+    }
+
+    void fill() {
+        if (!isFilling) {
+            isFilling = true;
+            if (buffer != NOTHING) {
+                buffer.compact();
+            }
+        }
+    }
+
+    void empty() {
+        if (isFilling) {
+            isFilling = false;
+            if (buffer != NOTHING) {
+                buffer.flip();
+            }
+        }
+    }
+
+    boolean isFilling() {
+        return isFilling;
+    }
+
+    boolean isEmpty() {
+        return buffer == NOTHING || (isFilling ? buffer.position() : buffer.remaining()) == 0;
+    }
+
+    /** Puts bytes before all others, as if they had not been taken out. */
+    void putBack(ByteBuffer returned) {
+        if (!returned.hasRemaining()) {
+            return;
+        }
+        empty();
+        ByteBuffer others = ByteBuffer.allocate(memory().remaining()).put(memory()).flip();
+        grow(returned.remaining() + others.remaining());
+        memory().put(returned).put(others);
+    }
+
+    void grow(int newBytes) {
+        fill();
+        if (memory().capacity() < newBytes) {
+            buffer = ByteBuffer.allocate(newBytes).put(buffer.flip());
+        }
+    }
+
+    void clear() {
+        isFilling = true;
+        if (buffer != NOTHING) {
+            buffer.clear();
+        }
+    }
+
+    /** Releases the memory if it is empty. */
+    void release() {
+        if (isEmpty()) {
+            buffer = NOTHING;
+        }
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * Tomcat's connector for a gateway: idle connections have no buffers. It runs on Tomcat's threads.
+ */
+@NullMarked
+package io.taffrail.gateway.tomcat;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,277 @@
+package io.taffrail.gateway.idempotency;
+
+import io.taffrail.gateway.keys.KeyIndex;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.transaction.AtomicWrite;
+import io.taffrail.gateway.transaction.CommitSteps;
+import io.taffrail.gateway.transaction.GroupCommit;
+import io.taffrail.gateway.transaction.PartitionRecords;
+import io.taffrail.gateway.transaction.Places;
+import io.taffrail.gateway.transaction.TransactionPorts;
+import io.taffrail.gateway.transaction.WaitingWrite;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.IdempotencyTopic;
+import io.taffrail.protocol.records.KeyHash;
+import io.taffrail.protocol.wire.KeyedOutcome;
+import io.taffrail.protocol.wire.KeyedWrite;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of one partition, while this gateway has it. The records of a request and its key are
+ * written in one transaction. Another gateway that believes to have the partition too is refused by
+ * the brokers or has this one refused: only one has the identity of the transactional id. Whoever
+ * gets it first reads what was committed before. Lives on the loop.
+ */
+final class KeyShard implements CommitSteps<KeyShard.Write> {
+
+    /** Clients repeat a request soon, so no lack of memory makes a key go before that. */
+    private static final long ALWAYS_KEPT_MS = 3_600_000;
+
+    private final TransactionPorts ports;
+    private final TopicPartition partition;
+    private final LongSupplier retentionMs;
+    private final KeyLog log;
+    private final KeyMemory memory;
+    private final KeyTable table;
+    private final Map<KeyHash, Write> underWay = new HashMap<>();
+    private final GroupCommit<Write> commits;
+
+    /** A request whose records are being written. */
+    static final class Write extends WaitingWrite {
+        private final KeyHash key;
+        private final KeyHash fingerprint;
+        private final CompletableFuture<Answer<KeyedOutcome>> answer;
+
+        /** Whether a transaction with it may have been committed without a word. */
+        private boolean isUndecided;
+
+        Write(
+                KeyedWrite keyed,
+                AtomicWrite write,
+                long untilNs,
+                CompletableFuture<Answer<KeyedOutcome>> answer) {
+            super(write, untilNs);
+            this.key = keyed.key();
+            this.fingerprint = keyed.fingerprint();
+            this.answer = answer;
+        }
+    }
+
+    KeyShard(
+            TransactionPorts ports,
+            TopicPartition partition,
+            LongSupplier retentionMs,
+            KeyLog log,
+            KeyMemory memory) {
+        this.ports = ports;
+        this.partition = partition;
+        this.retentionMs = retentionMs;
+        this.log = log;
+        this.memory = memory;
+        this.table = new KeyTable(memory);
+        String id = IdempotencyTopic.transactionalId(partition.partition());
+        this.commits = new GroupCommit<>(ports, List.of(id), true, this);
+    }
+
+    void submit(KeyedWrite keyed, CompletableFuture<Answer<KeyedOutcome>> answer) {
+        Write other = underWay.get(keyed.key());
+        if (other != null) {
+            answer.complete(
+                    Answer.refused(
+                            other.fingerprint.equals(keyed.fingerprint())
+                                    ? Refusals.underWay()
+                                    : Refusals.ofAnother()));
+            return;
+        }
+        long offset = table.offset(keyed.key());
+        if (offset != KeyIndex.NONE) {
+            repeat(keyed, offset, answer);
+        } else if (table.reserve(underWay.size() + 1)) {
+            begin(keyed, answer);
+        } else {
+            makeRoomFor(keyed, answer);
+        }
+    }
+
+    private void makeRoomFor(KeyedWrite keyed, CompletableFuture<Answer<KeyedOutcome>> answer) {
+        log.firstSince(
+                ports.clock().nowMs() - ALWAYS_KEPT_MS,
+                kept -> {
+                    table.forgetOldest(kept);
+                    if (table.reserve(underWay.size() + 1)) {
+                        submit(keyed, answer);
+                    } else {
+                        answer.complete(Answer.refused(Refusals.full(memory)));
+                    }
+                });
+    }
+
+    private void begin(KeyedWrite keyed, CompletableFuture<Answer<KeyedOutcome>> answer) {
+        AtomicWrite content;
+        try {
+            content = WriteCodec.read(keyed.content());
+        } catch (RuntimeException unreadable) {
+            answer.complete(
+                    Answer.refused(
+                            Rejection.INVALID_REQUEST,
+                            "the records that another gateway has passed on cannot be read: "
+                                    + unreadable.getMessage()));
+            return;
+        }
+        var write =
+                new Write(keyed, content, ports.inMs(ports.limits().deliveryTimeoutMs()), answer);
+        underWay.put(write.key, write);
+        commits.add(write);
+    }
+
+    private void repeat(
+            KeyedWrite keyed, long offset, CompletableFuture<Answer<KeyedOutcome>> answer) {
+        log.entry(keyed.key(), offset)
+                .thenAccept(found ->
+                        ports.loop()
+                                .execute(() -> {
+                                    switch (found) {
+                                        case Answer.Given<Optional<KeyEntry>>(var entry) -> {
+                                            if (entry.isEmpty()) {
+                                                // Its time was over.
+                                                table.remove(keyed.key());
+                                                submit(keyed, answer);
+                                            } else {
+                                                answer.complete(
+                                                        answer(
+                                                                entry.get(),
+                                                                keyed.fingerprint(),
+                                                                true));
+                                            }
+                                        }
+                                        case Answer.Refused<Optional<KeyEntry>>(Rejected why) ->
+                                                answer.complete(Answer.refused(why));
+                                    }
+                                }));
+    }
+
+    private static Answer<KeyedOutcome> answer(
+            KeyEntry entry, KeyHash fingerprint, boolean isRepeated) {
+        return entry.fingerprint().equals(fingerprint)
+                ? Answer.of(new KeyedOutcome(isRepeated, entry.places()))
+                : Answer.refused(Refusals.ofAnother());
+    }
+
+    /** Keys whose time is over are forgotten; the log deletes their entries by itself. */
+    void expire() {
+        log.firstSince(sinceMs(), table::removeBefore);
+    }
+
+    /** Older keys count no more; a topic that keeps all has no limit, which is -1. */
+    private long sinceMs() {
+        long keptMs = retentionMs.getAsLong();
+        return keptMs < 0 ? 0 : Math.max(0, ports.clock().nowMs() - keptMs);
+    }
+
+    /** The partition belongs to another gateway now. */
+    void close() {
+        commits.close();
+        log.close();
+        table.close();
+    }
+
+    @Override
+    public void begun(Runnable ready) {
+        log.firstSince(
+                ports.clock().nowMs() - ALWAYS_KEPT_MS,
+                kept ->
+                        log.readOn(
+                                sinceMs(),
+                                (key, offset) -> {
+                                    if (!table.hasRoom()) {
+                                        table.forgetOldest(kept);
+                                    }
+                                    table.put(key, offset);
+                                },
+                                ready));
+    }
+
+    /** What was committed meanwhile, here or by another gateway, is not written again. */
+    @Override
+    public boolean isNeeded(Write write) {
+        long offset = table.offset(write.key);
+        if (offset == KeyIndex.NONE) {
+            return true;
+        }
+        underWay.remove(write.key);
+        log.entry(write.key, offset)
+                .thenAccept(found ->
+                        write.answer.complete(
+                                switch (found) {
+                                    case Answer.Given<Optional<KeyEntry>>(var entry) ->
+                                            entry.map(known ->
+                                                            answer(
+                                                                    known,
+                                                                    write.fingerprint,
+                                                                    !write.isUndecided))
+                                                    .orElseGet(() ->
+                                                            Answer.refused(Refusals.underWay()));
+                                    case Answer.Refused<Optional<KeyEntry>>(Rejected why) ->
+                                            Answer.refused(why);
+                                }));
+        return false;
+    }
+
+    @Override
+    public TopicPartition lastPartition() {
+        return partition;
+    }
+
+    @Override
+    public PartitionRecords last(
+            List<Write> group, List<Places> places, ProducerIdentity producer) {
+        var entries =
+                new PartitionRecords(
+                        partition, producer, ports.batchBytesMax().applyAsInt(partition.topic()));
+        long nowMs = ports.clock().nowMs();
+        for (int i = 0; i < group.size(); i++) {
+            Write write = group.get(i);
+            var entry = new KeyEntry(write.key, write.fingerprint, places.get(i).toBytes());
+            entries.add(entry.record(partition.partition(), nowMs), i, 0);
+        }
+        return entries;
+    }
+
+    @Override
+    public void committed(List<Write> group, List<Places> places, @Nullable PartitionRecords last) {
+        Objects.requireNonNull(last)
+                .forEach((write, _, offset, _) -> table.put(group.get(write).key, offset));
+        for (int i = 0; i < group.size(); i++) {
+            Write write = group.get(i);
+            underWay.remove(write.key);
+            write.answer.complete(Answer.of(new KeyedOutcome(false, places.get(i).toBytes())));
+        }
+    }
+
+    @Override
+    public void refused(Write write, Rejected why) {
+        underWay.remove(write.key);
+        write.answer.complete(
+                Answer.refused(
+                        write.isUndecided
+                                ? new Rejected(Rejection.REQUEST_TIMED_OUT, why.message())
+                                : why));
+    }
+
+    /** The log tells it, once the next identity is there. */
+    @Override
+    public void undecided(List<Write> group, Rejected why) {
+        group.forEach(write -> write.isUndecided = true);
+        commits.putBack(group);
+    }
+}

@@ -1,0 +1,329 @@
+package io.taffrail.gateway.produce;
+
+import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.keys.Murmur2;
+import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.ClusterAdmin;
+import io.taffrail.gateway.link.PartitionWriter;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.kernel.access.QuotaKey;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.Loop;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes records from every request and socket and hands each to its partition's lane. It refuses
+ * records that cannot be sent at once and one by one: no request waits for a full buffer.
+ */
+public final class BatchingProducer {
+
+    private final PartitionWriter writer;
+    private final ProducerIds producerIds;
+    private final ProducerLimits limits;
+    private final ByteBudget budget;
+    private final Clock clock;
+    private final Loop timers;
+    private final RandomGenerator random;
+    private final RecordForms forms;
+    private final TopicDirectory topics;
+
+    private final ConcurrentHashMap<LaneKey, PartitionLane> lanes = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, StickyPartition> sticky = new ConcurrentHashMap<>();
+
+    private record LaneKey(TopicPartition partition, Acks acks) {}
+
+    /**
+     * @param schemas that records are written with
+     * @param topics what each topic requires of its records
+     */
+    public BatchingProducer(
+            PartitionWriter writer,
+            ClusterAdmin admin,
+            KnownSchemas schemas,
+            TopicDirectory topics,
+            ProducerLimits limits,
+            Clock clock,
+            Loop timers,
+            RandomGenerator random) {
+        this.forms = new RecordForms(schemas, topics::schemaNeeds);
+        this.topics = topics;
+        this.writer = writer;
+        this.producerIds = new ProducerIds(admin::newProducerId);
+        this.limits = limits;
+        this.budget = new ByteBudget(limits.bufferBytes());
+        this.clock = clock;
+        this.timers = timers;
+        this.random = random;
+    }
+
+    /**
+     * Sends records to a topic; the record at index i is reported to the sink as {@code firstTag +
+     * i}.
+     *
+     * @param sender whose records they are, who may write to the topic
+     * @param recordBytesMax the topic's {@code max.message.bytes}
+     */
+    public void send(
+            CallerAccess sender,
+            TopicImage topic,
+            List<NewRecord> records,
+            Acks acks,
+            int recordBytesMax,
+            Deliveries sink,
+            int firstTag) {
+        RecordForm form = form(topic, sink, firstTag, records.size());
+        if (form == null) {
+            return;
+        }
+        // All records are in their batches before the first batch leaves.
+        Set<PartitionLane> lanesUsed = new LinkedHashSet<>();
+        long bytes = 0;
+        for (int i = 0; i < records.size(); i++) {
+            PartitionLane lane =
+                    append(
+                            sender,
+                            topic,
+                            form,
+                            records.get(i),
+                            acks,
+                            recordBytesMax,
+                            sink,
+                            firstTag + i);
+            bytes += records.get(i).weightBytes();
+            if (lane != null) {
+                lanesUsed.add(lane);
+            }
+        }
+        sender.uses(QuotaKey.PRODUCER_BYTE_RATE, bytes);
+        lanesUsed.forEach(PartitionLane::kick);
+    }
+
+    /** Sends one record; see {@link #send}. */
+    public void sendOne(
+            CallerAccess sender,
+            TopicImage topic,
+            NewRecord record,
+            Acks acks,
+            int recordBytesMax,
+            Deliveries sink) {
+        RecordForm form = form(topic, sink, 0, 1);
+        if (form != null) {
+            sendOne(sender, topic, form, record, acks, recordBytesMax, sink);
+        }
+    }
+
+    /** The same in a form that was asked for before. */
+    public void sendOne(
+            CallerAccess sender,
+            TopicImage topic,
+            RecordForm form,
+            NewRecord record,
+            Acks acks,
+            int recordBytesMax,
+            Deliveries sink) {
+        PartitionLane lane = append(sender, topic, form, record, acks, recordBytesMax, sink, 0);
+        sender.uses(QuotaKey.PRODUCER_BYTE_RATE, record.weightBytes());
+        if (lane != null) {
+            lane.kick();
+        }
+    }
+
+    /** Null when it is not known, which the records are then refused for. */
+    private @Nullable RecordForm form(TopicImage topic, Deliveries sink, int firstTag, int count) {
+        return switch (forms.of(topic)) {
+            case Answer.Given<RecordForm>(RecordForm form) -> form;
+            case Answer.Refused<RecordForm>(Rejected why) -> {
+                sink.refused(firstTag, count, why);
+                yield null;
+            }
+        };
+    }
+
+    /** How records of that topic are written now; refused as long as that is not known. */
+    public Answer<RecordForm> form(TopicImage topic) {
+        return forms.of(topic);
+    }
+
+    /** The same record with the partition that it would go to now. */
+    public NewRecord placed(TopicImage topic, NewRecord record) {
+        // The partition follows from the key as it is stored. A record that does not fit is refused
+        // when it is sent.
+        NewRecord stored =
+                forms.of(topic) instanceof Answer.Given<RecordForm>(RecordForm form)
+                                && form.encode(record) instanceof Answer.Given<NewRecord>(var fits)
+                        ? fits
+                        : record;
+        return stored.withPartition(partitionOf(topic, stored, stored.weightBytes()));
+    }
+
+    /**
+     * The record with the partition that it goes to, for a sender that writes it by itself; or why
+     * the topic does not take it.
+     *
+     * @param form of the topic
+     * @param recordBytesMax the topic's {@code max.message.bytes}
+     */
+    public Answer<NewRecord> admit(
+            CallerAccess sender,
+            TopicImage topic,
+            RecordForm form,
+            NewRecord record,
+            int recordBytesMax) {
+        Answer<NewRecord> stored = stored(sender, topic, form, record, recordBytesMax);
+        if (!(stored instanceof Answer.Given<NewRecord>(NewRecord fits))) {
+            return stored;
+        }
+        int partition = partitionOf(topic, fits, fits.weightBytes());
+        return partition >= topic.partitions().size()
+                ? Answer.refused(noSuchPartition(topic, partition))
+                : Answer.of(fits.withPartition(partition));
+    }
+
+    /** The record as the topic stores it, or why it does not take it from that sender. */
+    private static Answer<NewRecord> stored(
+            CallerAccess sender,
+            TopicImage topic,
+            RecordForm form,
+            NewRecord record,
+            int recordBytesMax) {
+        Rejected objection = form.objection(sender, record.key());
+        if (objection != null) {
+            return Answer.refused(objection);
+        }
+        Answer<NewRecord> stored = form.encode(record);
+        if (stored instanceof Answer.Given<NewRecord>(NewRecord fits)) {
+            int weight = fits.weightBytes();
+            return weight > recordBytesMax
+                    ? Answer.refused(tooLarge(topic, weight, recordBytesMax))
+                    : stored;
+        }
+        return stored;
+    }
+
+    private @Nullable PartitionLane append(
+            CallerAccess sender,
+            TopicImage topic,
+            RecordForm form,
+            NewRecord given,
+            Acks acks,
+            int recordBytesMax,
+            Deliveries sink,
+            int tag) {
+        NewRecord record;
+        switch (stored(sender, topic, form, given, recordBytesMax)) {
+            case Answer.Given<NewRecord>(NewRecord fits) -> record = fits;
+            case Answer.Refused<NewRecord>(Rejected objection) -> {
+                sink.refused(tag, 1, objection);
+                return null;
+            }
+        }
+        // The broker would reject the whole batch, with the records of other senders.
+        Rejected invalid = topics.objection(topic.name(), record, clock.nowMs());
+        if (invalid != null) {
+            sink.refused(tag, 1, invalid);
+            return null;
+        }
+        int weight = record.weightBytes();
+        int partition = partitionOf(topic, record, weight);
+        if (partition >= topic.partitions().size()) {
+            sink.refused(tag, 1, noSuchPartition(topic, partition));
+            return null;
+        }
+        if (!budget.take(weight)) {
+            sink.refused(tag, 1, bufferFull());
+            return null;
+        }
+        PartitionLane lane = lane(new TopicPartition(topic.name(), partition), acks);
+        lane.append(record, sink, tag, weight, recordBytesMax);
+        return lane;
+    }
+
+    private int partitionOf(TopicImage topic, NewRecord record, int weight) {
+        if (record.partition() != NewRecord.ANY_PARTITION) {
+            return record.partition();
+        }
+        byte[] key = record.key();
+        return key != null
+                ? Murmur2.partition(key, topic.partitions().size())
+                : sticky.computeIfAbsent(topic.name(), _ -> new StickyPartition(random))
+                        .choose(topic, weight);
+    }
+
+    private PartitionLane lane(TopicPartition partition, Acks acks) {
+        return lanes.computeIfAbsent(new LaneKey(partition, acks), this::newLane);
+    }
+
+    private PartitionLane newLane(LaneKey key) {
+        return new PartitionLane(
+                key.partition(), key.acks(), writer, producerIds, budget, limits, clock, timers);
+    }
+
+    /** Removes the lanes of deleted topics, so that short-lived topics do not use up memory. */
+    public void keepOnly(Predicate<String> topicExists) {
+        if (lanes.keySet().removeIf(key -> !topicExists.test(key.partition().topic()))) {
+            // A new lane for the same partition counts from 0, which the old producer id has
+            // already used.
+            producerIds.forget();
+        }
+        sticky.keySet().removeIf(topic -> !topicExists.test(topic));
+        forms.keepOnly(topicExists);
+    }
+
+    /**
+     * Whether half of the memory for unacknowledged records is taken. A sender that can wait for
+     * its own records should then do so, since records are refused when the memory is full.
+     */
+    public boolean isCrowded() {
+        return budget.takenBytes() > budget.limitBytes() / 2;
+    }
+
+    /** The memory that unacknowledged records take now. */
+    public long bufferedBytes() {
+        return budget.takenBytes();
+    }
+
+    private Rejected bufferFull() {
+        return new Rejected(
+                Rejection.THROTTLING_QUOTA_EXCEEDED,
+                "the gateway holds "
+                        + budget.takenBytes()
+                        + " of "
+                        + budget.limitBytes()
+                        + " bytes of unacknowledged records: try again in a second");
+    }
+
+    /** The refusal of a record that is too large for its topic. */
+    public static Rejected tooLarge(TopicImage topic, long weight, int limit) {
+        return new Rejected(
+                Rejection.MESSAGE_TOO_LARGE,
+                "the record takes "
+                        + weight
+                        + " bytes and topic "
+                        + topic.name()
+                        + " takes "
+                        + limit
+                        + ": send less, or raise the topic's max.message.bytes");
+    }
+
+    private static Rejected noSuchPartition(TopicImage topic, int partition) {
+        return new Rejected(
+                Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                "topic "
+                        + topic.name()
+                        + " has no partition "
+                        + partition
+                        + ": it has 0 to "
+                        + (topic.partitions().size() - 1));
+    }
+}

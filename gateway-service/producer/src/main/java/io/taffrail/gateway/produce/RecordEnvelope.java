@@ -1,0 +1,240 @@
+package io.taffrail.gateway.produce;
+
+import io.taffrail.gateway.json.DataFormat;
+import io.taffrail.gateway.json.JsonFault;
+import io.taffrail.gateway.json.JsonObject;
+import io.taffrail.gateway.json.LenientBase64;
+import io.taffrail.gateway.json.Timestamps;
+import io.taffrail.protocol.records.RecordHeader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads one record written as {@code {"key","value","headers","partition","timestamp"}}. A string
+ * is stored as its text, {@code {"base64":".."}} as its bytes, null as no value, and all else as
+ * the JSON that was written, digit by digit; {@code key_format} and {@code value_format} say
+ * otherwise.
+ *
+ * <p>Unknown members beside a value are ignored. Without a value, an unknown member may be a
+ * misspelt value, and the record would be a tombstone by mistake. So it is refused, and a tombstone
+ * needs {@code "value":null}.
+ */
+public final class RecordEnvelope {
+
+    private RecordEnvelope() {}
+
+    /** An envelope that cannot be read; the message says which member, and what it should be. */
+    public static final class Malformed extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        private final transient @Nullable JsonFault fault;
+
+        public Malformed(String message) {
+            super(message, null, false, false);
+            this.fault = null;
+        }
+
+        Malformed(JsonFault fault) {
+            super("not JSON at " + fault, null, false, false);
+            this.fault = fault;
+        }
+
+        /** The message for a record that stands in a text, behind that many lines of it. */
+        public String inText(int linesBefore) {
+            return fault == null
+                    ? "line " + (linesBefore + 1) + ": " + getMessage()
+                    : "not JSON at " + fault.behind(linesBefore, 0);
+        }
+    }
+
+    /**
+     * @param nowMs the timestamp of a record that brings none
+     */
+    public static NewRecord parse(byte[] bytes, int from, int to, long nowMs) throws Malformed {
+        return parse(bytes, from, to, nowMs, "");
+    }
+
+    /**
+     * @param other a member that is its reader's business
+     */
+    public static NewRecord parse(byte[] bytes, int from, int to, long nowMs, String other)
+            throws Malformed {
+        if (!JsonObject.isObject(bytes, from, to)) {
+            JsonFault fault = JsonFault.of(bytes, from, to);
+            if (fault != null) {
+                throw new Malformed(fault);
+            }
+            throw new Malformed(
+                    "the record is not a JSON object: write {\"key\":..,\"value\":..}, or send values"
+                            + " alone with mode=value");
+        }
+        DataFormat keyFormat = DataFormat.AUTO;
+        DataFormat valueFormat = DataFormat.AUTO;
+        var formats = new JsonObject(bytes, from, to);
+        while (formats.next()) {
+            switch (formats.name()) {
+                case "key_format" -> keyFormat = format(formats);
+                case "value_format" -> valueFormat = format(formats);
+                default -> {}
+            }
+        }
+        return read(new JsonObject(bytes, from, to), keyFormat, valueFormat, nowMs, other);
+    }
+
+    /** Reads the members of an object whose formats are known. */
+    public static NewRecord read(
+            JsonObject members, DataFormat keyFormat, DataFormat valueFormat, long nowMs)
+            throws Malformed {
+        return read(members, keyFormat, valueFormat, nowMs, "");
+    }
+
+    private static NewRecord read(
+            JsonObject members,
+            DataFormat keyFormat,
+            DataFormat valueFormat,
+            long nowMs,
+            String other)
+            throws Malformed {
+        byte[] key = null;
+        byte[] value = null;
+        List<RecordHeader> headers = List.of();
+        int partition = NewRecord.ANY_PARTITION;
+        long timestampMs = nowMs;
+        boolean hasKey = false;
+        boolean hasValue = false;
+        String stranger = null;
+        while (members.next()) {
+            switch (members.name()) {
+                case "key" -> {
+                    key = bytes(members, keyFormat);
+                    hasKey = true;
+                }
+                case "value" -> {
+                    value = bytes(members, valueFormat);
+                    hasValue = true;
+                }
+                case "headers" -> headers = headers(members);
+                case "partition" -> partition = partition(members);
+                case "timestamp" -> timestampMs = members.isNull() ? nowMs : timestamp(members);
+                case "key_format", "value_format" -> {}
+                default -> {
+                    boolean isOther = members.name().equals(other);
+                    stranger = stranger == null && !isOther ? members.name() : stranger;
+                }
+            }
+        }
+        if (!hasValue) {
+            requireMeant(hasKey, stranger);
+        }
+        return new NewRecord(key, value, headers, partition, timestampMs);
+    }
+
+    /** Refuses a record without a value, unless it is a tombstone. */
+    private static void requireMeant(boolean hasKey, @Nullable String stranger) throws Malformed {
+        if (stranger != null) {
+            throw new Malformed(
+                    "\""
+                            + stranger
+                            + "\" is not a member of a record, and there is no \"value\": write"
+                            + " {\"key\":..,\"value\":..}, and \"value\":null for a tombstone");
+        }
+        if (!hasKey) {
+            throw new Malformed(
+                    "the record has neither \"key\" nor \"value\": write"
+                            + " {\"key\":..,\"value\":..}");
+        }
+    }
+
+    static byte @Nullable [] bytes(JsonObject member, DataFormat format) throws Malformed {
+        if (member.isNull()) {
+            return null;
+        }
+        return switch (format) {
+            case JSON, AVRO, JSONSCHEMA, PROTOBUF -> member.raw();
+            case STRING -> member.text().getBytes(StandardCharsets.UTF_8);
+            case BASE64, PLAIN_BASE64, BASE64_AND_JSON -> base64(member.name(), member.text());
+            case AUTO -> {
+                if (member.isString()) {
+                    yield member.text().getBytes(StandardCharsets.UTF_8);
+                }
+                String encoded = member.isObject() ? onlyBase64Member(member.object()) : null;
+                yield encoded == null ? member.raw() : base64(member.name(), encoded);
+            }
+        };
+    }
+
+    private static @Nullable String onlyBase64Member(JsonObject object) {
+        if (!object.next() || !object.name().equals("base64") || !object.isString()) {
+            return null;
+        }
+        String encoded = object.text();
+        return object.next() ? null : encoded;
+    }
+
+    private static byte[] base64(String member, String text) throws Malformed {
+        byte[] decoded = LenientBase64.decode(text);
+        if (decoded == null) {
+            throw new Malformed(
+                    "\""
+                            + member
+                            + "\" is not base64: use A-Z a-z 0-9 + / (or - _), = is optional");
+        }
+        return decoded;
+    }
+
+    private static List<RecordHeader> headers(JsonObject member) throws Malformed {
+        if (member.isNull()) {
+            return List.of();
+        }
+        if (!member.isObject()) {
+            throw new Malformed("\"headers\" is not an object: write {\"name\":\"value\"}");
+        }
+        List<RecordHeader> headers = new ArrayList<>();
+        JsonObject each = member.object();
+        while (each.next()) {
+            headers.add(new RecordHeader(each.name(), bytes(each, DataFormat.AUTO)));
+        }
+        return headers;
+    }
+
+    private static int partition(JsonObject member) throws Malformed {
+        if (member.isNull()) {
+            return NewRecord.ANY_PARTITION;
+        }
+        Long number = member.integer();
+        if (number == null || number < 0 || number > Integer.MAX_VALUE) {
+            throw new Malformed(
+                    "\"partition\" is "
+                            + member.text()
+                            + ": give a number from 0, or leave it out");
+        }
+        return number.intValue();
+    }
+
+    private static long timestamp(JsonObject member) throws Malformed {
+        Long timestampMs = Timestamps.parse(member.text());
+        if (timestampMs == null) {
+            throw new Malformed(
+                    "\"timestamp\" is "
+                            + member.text()
+                            + ": give milliseconds since 1970, or a time such as"
+                            + " 2026-11-20T10:00:00Z");
+        }
+        return timestampMs;
+    }
+
+    private static DataFormat format(JsonObject member) throws Malformed {
+        DataFormat format = DataFormat.parse(member.text());
+        if (format == null) {
+            throw new Malformed(
+                    "\""
+                            + member.name()
+                            + "\" is "
+                            + member.text()
+                            + ": use auto, json, string or base64");
+        }
+        return format;
+    }
+}

@@ -1,0 +1,131 @@
+package io.taffrail.gateway.rest;
+
+import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.body.Body;
+import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.json.JsonFault;
+import io.taffrail.gateway.json.JsonObject;
+import io.taffrail.gateway.transaction.Admission;
+import io.taffrail.gateway.transaction.AtomicWrite;
+import io.taffrail.gateway.transaction.Places;
+import io.taffrail.gateway.transaction.TransactionPool;
+import io.taffrail.gateway.transaction.TransactionReader;
+import io.taffrail.gateway.transaction.TransactionResults;
+import io.taffrail.kernel.access.QuotaKey;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.runtime.Clock;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.function.IntConsumer;
+
+/**
+ * {@code POST /transactions}: records of several topics and offsets of groups, written as a whole
+ * or not at all. Answers when readers of committed records see them.
+ */
+public final class TransactionsServlet extends HttpServlet {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Admission admission;
+    private final transient TransactionPool transactions;
+    private final transient KeyedSender keyed;
+    private final transient BodyReader bodies;
+    private final transient IntConsumer recordsIn;
+    private final transient Clock clock;
+
+    /**
+     * @param recordsIn counts the records that were taken
+     */
+    public TransactionsServlet(
+            Admission admission,
+            TransactionPool transactions,
+            KeyedSender keyed,
+            BodyReader bodies,
+            IntConsumer recordsIn,
+            Clock clock) {
+        this.admission = admission;
+        this.transactions = transactions;
+        this.keyed = keyed;
+        this.bodies = bodies;
+        this.recordsIn = recordsIn;
+        this.clock = clock;
+    }
+
+    @Override
+    protected void service(HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
+        ServletAnswers.answer(request, response, this::post);
+    }
+
+    private void post(HttpCall call) throws IOException, InterruptedException {
+        ServletAnswers.allow(call, "POST");
+        CallerAccess caller = call.caller();
+        Rejected objection = caller.end();
+        if (objection == null) {
+            objection = caller.overQuota(QuotaKey.PRODUCER_BYTE_RATE);
+        }
+        if (objection != null) {
+            throw new ProblemException(Problem.of(objection));
+        }
+        RequestKey key = RequestKey.of(call);
+        try (Body body = bodies.readText(call.request())) {
+            AtomicWrite asked = read(body.bytes());
+            AtomicWrite write = ReadEndpoint.orProblem(admission.admit(caller, asked));
+            Places places;
+            if (key == null) {
+                places = ReadEndpoint.orProblem(transactions.write(write).join());
+                caller.uses(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
+                recordsIn.accept(places.count());
+            } else {
+                key.take(body.bytes());
+                places = keyed.send(call, key, "", write);
+            }
+            var out = new JsonBytes(64 + 96 * places.count());
+            out.raw((byte) '{');
+            TransactionResults.append(out, write.records(), places);
+            out.ascii("}\n");
+            call.send(200, "application/json", out.array(), out.size());
+        }
+    }
+
+    private AtomicWrite read(byte[] body) {
+        if (!JsonObject.isObject(body, 0, body.length)) {
+            JsonFault fault = JsonFault.of(body, 0, body.length);
+            throw new ProblemException(
+                    Problem.badRequest(
+                            fault == null
+                                    ? "the body is not an object: write"
+                                            + " {\"records\":[{\"topic\":\"name\",\"value\":..}]}"
+                                    : "the body is not JSON at " + fault));
+        }
+        JsonObject records = null;
+        JsonObject offsets = null;
+        var members = new JsonObject(body, 0, body.length);
+        while (members.next()) {
+            if (members.isNull()) {
+                continue;
+            }
+            switch (members.name()) {
+                case "records" -> records = members.member();
+                case "offsets" -> offsets = members.member();
+                default ->
+                        throw new ProblemException(
+                                Problem.unprocessable(
+                                        "\""
+                                                + members.name()
+                                                + "\" is not known to a transaction: use records"
+                                                + " and offsets"));
+            }
+        }
+        try {
+            return TransactionReader.read(body, records, offsets, clock.nowMs());
+        } catch (IllegalArgumentException e) {
+            throw new ProblemException(Problem.badRequest(String.valueOf(e.getMessage())));
+        }
+    }
+}

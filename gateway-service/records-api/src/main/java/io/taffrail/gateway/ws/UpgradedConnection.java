@@ -1,0 +1,212 @@
+package io.taffrail.gateway.ws;
+
+import io.taffrail.gateway.tomcat.ReleasableBuffers;
+import io.taffrail.kernel.runtime.Clock;
+import jakarta.servlet.http.WebConnection;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.function.Function;
+import org.apache.coyote.http11.upgrade.InternalHttpUpgradeHandler;
+import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
+import org.apache.tomcat.util.net.SSLSupport;
+import org.apache.tomcat.util.net.SocketBufferHandler;
+import org.apache.tomcat.util.net.SocketEvent;
+import org.apache.tomcat.util.net.SocketWrapperBase;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Joins a {@link Socket} to the connection that Tomcat hands over after the handshake. Tomcat
+ * creates the object, so {@link #prepare} sets its fields before the handshake ends. Input is read
+ * without blocking when Tomcat says that there is some; output blocks, with a bound on the time.
+ */
+public final class UpgradedConnection implements InternalHttpUpgradeHandler {
+
+    private static final Logger LOG = LoggerFactory.getLogger(UpgradedConnection.class);
+
+    private @Nullable SocketWrapperBase<?> connection;
+    private @Nullable Plan plan;
+    private @Nullable Active active;
+
+    private record Plan(
+            Function<Socket, Session> session,
+            OpenSockets sockets,
+            SocketLimits limits,
+            Clock clock) {}
+
+    /** The fields that are set at the end of the handshake. */
+    private record Active(
+            Socket socket, Session session, FrameReader reader, OpenSockets sockets) {}
+
+    /** Not null once a frame of the client was invalid. */
+    private @Nullable SkippedFrames skipped;
+
+    void prepare(
+            Function<Socket, Session> session,
+            OpenSockets sockets,
+            SocketLimits limits,
+            Clock clock) {
+        this.plan = new Plan(session, sockets, limits, clock);
+    }
+
+    @Override
+    public void setSocketWrapper(SocketWrapperBase<?> wrapper) {
+        this.connection = wrapper;
+    }
+
+    @Override
+    public void init(WebConnection webConnection) {
+        SocketWrapperBase<?> wrapper = connection;
+        Plan prepared = plan;
+        if (wrapper == null || prepared == null) {
+            throw new IllegalStateException("the connection was upgraded before it was prepared");
+        }
+        wrapper.setWriteTimeout(prepared.limits().silenceMsMax());
+        plan = null;
+        var output = new ConnectionOutput(wrapper);
+        var socket = new Socket(output, prepared.clock(), prepared.sockets().unread());
+        Session session = prepared.session().apply(socket);
+        socket.onRoom(session::hasRoom);
+        var reader =
+                new FrameReader(
+                        prepared.limits().messageBytesMax(),
+                        new MessageDispatcher(socket, session));
+        active = new Active(socket, session, reader, prepared.sockets());
+        try {
+            // The handshake's answer has left, and its buffer is not needed until there is more.
+            output.flush();
+        } catch (IOException e) {
+            LOG.debug("a socket ended with its handshake: {}", e.toString());
+        }
+        prepared.sockets().opened(socket, session);
+        session.opened();
+        // Frames in the last packet of the handshake are already buffered, and Tomcat would not
+        // report them.
+        read(active);
+    }
+
+    @Override
+    public SocketState upgradeDispatch(SocketEvent event) {
+        Active now = active;
+        if (now == null) {
+            return SocketState.CLOSED;
+        }
+        return switch (event) {
+            case OPEN_READ -> read(now) ? SocketState.UPGRADED : SocketState.CLOSED;
+            case OPEN_WRITE -> drain(now) ? SocketState.UPGRADED : SocketState.CLOSED;
+            case CONNECT_FAIL -> SocketState.UPGRADED;
+            case STOP, DISCONNECT, ERROR, TIMEOUT -> {
+                end(now);
+                yield SocketState.CLOSED;
+            }
+        };
+    }
+
+    /**
+     * @return false when the connection is over
+     */
+    private static boolean drain(Active now) {
+        try {
+            now.socket().drain();
+            return true;
+        } catch (IOException e) {
+            LOG.debug("a socket ended: {}", e.toString());
+            end(now);
+            return false;
+        }
+    }
+
+    /**
+     * @return false when the connection is over
+     */
+    private boolean read(Active now) {
+        SocketWrapperBase<?> wrapper = connection;
+        try {
+            while (wrapper != null && !now.socket().isGone()) {
+                if (!wrapper.isReadyForRead()) {
+                    release(wrapper);
+                    return true;
+                }
+                SocketBufferHandler buffers = wrapper.getSocketBufferHandler();
+                buffers.configureReadBufferForRead();
+                ByteBuffer input = buffers.getReadBuffer();
+                int from = input.arrayOffset() + input.position();
+                int to = input.arrayOffset() + input.limit();
+                input.position(input.limit());
+                if (!take(now, input.array(), from, to)) {
+                    break;
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("a socket ended: {}", e.toString());
+        }
+        end(now);
+        return false;
+    }
+
+    private static void release(SocketWrapperBase<?> wrapper) {
+        if (wrapper.getSocketBufferHandler() instanceof ReleasableBuffers buffers) {
+            buffers.releaseInput();
+        }
+    }
+
+    /**
+     * @return false when the client has sent a close frame
+     */
+    private boolean take(Active now, byte[] bytes, int from, int to) {
+        if (skipped != null) {
+            return !skipped.endWith(bytes, from, to);
+        }
+        now.socket().heard();
+        try {
+            now.reader().feed(bytes, from, to - from);
+        } catch (FrameException e) {
+            return skip(now, e.closeCode(), String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) {
+            LOG.error("a socket's session failed", e);
+            return skip(now, CloseCode.INTERNAL_ERROR, "the gateway failed; its log says why");
+        }
+        if (now.socket().isClosed()) {
+            // Its subscriptions end now, and the connection ends when the client answers.
+            now.sockets().closed(now.socket());
+        }
+        return true;
+    }
+
+    private boolean skip(Active now, int closeCode, String reason) {
+        now.socket().close(closeCode, reason);
+        now.sockets().closed(now.socket());
+        skipped = new SkippedFrames();
+        byte[] rest = now.reader().rest();
+        return !skipped.endWith(rest, 0, rest.length);
+    }
+
+    private static void end(Active now) {
+        now.socket().disconnect();
+        now.sockets().closed(now.socket());
+    }
+
+    @Override
+    public void destroy() {
+        Active now = active;
+        if (now != null) {
+            end(now);
+        }
+    }
+
+    @Override
+    public void pause() {
+        // OpenSockets closes all sockets when the gateway stops.
+    }
+
+    @Override
+    public void timeoutAsync(long now) {
+        // No asynchronous I/O of Tomcat's is used, so none can time out.
+    }
+
+    @Override
+    public void setSslSupport(SSLSupport sslSupport) {
+        // Nothing here asks for the TLS session.
+    }
+}

@@ -1,0 +1,56 @@
+package io.taffrail.gateway.registry;
+
+import io.taffrail.schema.RegistryEntry;
+import io.taffrail.schema.RegistryImage;
+import io.taffrail.schema.rules.Change;
+import io.taffrail.schema.rules.Change.Decision;
+import io.taffrail.schema.rules.Refusal;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A change that waits for its place in the log. Lives on the loop. */
+final class PendingChange<T> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PendingChange.class);
+
+    private final Change<T> change;
+    private final CompletableFuture<Outcome<T>> answer;
+    private Outcome<T> outcome = new Outcome.Refused<>(Refusal.timeout("it was not its turn"));
+
+    PendingChange(Change<T> change, CompletableFuture<Outcome<T>> answer) {
+        this.change = change;
+        this.answer = answer;
+    }
+
+    /** Whether its sender has given up. */
+    boolean isOver() {
+        return answer.isDone();
+    }
+
+    /** What is to be written for it. The outcome is told when that and all before it is written. */
+    List<RegistryEntry> decide(RegistryImage image, long nowMs) {
+        try {
+            Decision<T> decision = change.decide(image, nowMs);
+            outcome = new Outcome.Done<>(decision.answer());
+            return decision.entries();
+        } catch (Refusal refusal) {
+            outcome = new Outcome.Refused<>(refusal);
+        } catch (RuntimeException | StackOverflowError e) {
+            LOG.error("the registry cannot decide a request", e);
+            outcome =
+                    new Outcome.Refused<>(
+                            Refusal.store("the registry failed; the gateway's log says why"));
+        }
+        return List.of();
+    }
+
+    void tell() {
+        answer.complete(outcome);
+    }
+
+    void refuse(Refusal refusal) {
+        answer.complete(new Outcome.Refused<>(refusal));
+    }
+}

@@ -1,0 +1,99 @@
+package io.taffrail.gateway.registry.rest;
+
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.registry.Registry;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.schema.Compatibility;
+import io.taffrail.schema.RegisteredSchema;
+import io.taffrail.schema.RegistryImage;
+import io.taffrail.schema.Subject;
+import io.taffrail.schema.format.ParsedSchema;
+import io.taffrail.schema.rules.Comparison;
+import io.taffrail.schema.rules.Parsing;
+import io.taffrail.schema.rules.Refusal;
+import io.taffrail.schema.rules.SchemaLookup;
+import io.taffrail.schema.rules.SchemaRequest;
+import io.taffrail.schema.rules.Scope;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code /compatibility}: whether a schema could be registered, without registering it. */
+final class CompatibilityEndpoint {
+
+    private final Registry registry;
+    private final Parsing parsing;
+    private final RequestReader requests;
+
+    CompatibilityEndpoint(Registry registry, Parsing parsing, RequestReader requests) {
+        this.registry = registry;
+        this.parsing = parsing;
+        this.requests = requests;
+    }
+
+    JsonNode answer(Scoped request) throws IOException, InterruptedException {
+        boolean isKnown =
+                request.segment(1).equals("subjects")
+                        && request.segment(3).equals("versions")
+                        && request.size() <= 5;
+        if (!isKnown) {
+            throw request.unknown();
+        }
+        request.allow("POST");
+        HttpCall call = request.call();
+        boolean isForAll = request.size() == 4;
+        Integer version = isForAll ? null : request.version(4);
+        RegistryImage image = registry.current();
+        Subject subject = request.subject(2, image);
+        RegistryRights.require(call, Operation.DESCRIBE, subject.text());
+        SchemaRequest wanted = requests.schema(call);
+        ParsedSchema next =
+                new SchemaLookup(parsing).parse(image, subject, wanted, call.flag("normalize"));
+        List<RegisteredSchema> before = before(image, subject.text(), isForAll, version);
+        Compatibility level = Scope.config(image, subject.text()).compatibility();
+        List<String> objections =
+                new Comparison(parsing)
+                        .objections(
+                                image,
+                                next,
+                                before,
+                                level == null ? Scope.DEFAULT_COMPATIBILITY : level);
+        return json(objections, call.flag("verbose"));
+    }
+
+    private static List<RegisteredSchema> before(
+            RegistryImage image, String subject, boolean isForAll, @Nullable Integer version) {
+        List<RegisteredSchema> all =
+                image.versions(subject).values().stream()
+                        .filter(each -> !each.isDeleted())
+                        .toList();
+        if (isForAll) {
+            return all;
+        }
+        if (version == null) {
+            return all.isEmpty() ? all : List.of(all.getLast());
+        }
+        if (all.isEmpty()) {
+            throw Refusal.unknownSubject(subject);
+        }
+        return all.stream()
+                .filter(each -> each.version() == version)
+                .findFirst()
+                .map(List::of)
+                .orElseThrow(() -> Refusal.unknownVersion(version));
+    }
+
+    private static JsonNode json(List<String> objections, boolean isVerbose) {
+        ObjectNode answer =
+                JsonNodeFactory.instance.objectNode().put("is_compatible", objections.isEmpty());
+        if (isVerbose) {
+            ArrayNode messages = answer.putArray("messages");
+            objections.forEach(messages::add);
+        }
+        return answer;
+    }
+}

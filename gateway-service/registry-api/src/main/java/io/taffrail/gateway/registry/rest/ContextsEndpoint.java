@@ -1,0 +1,35 @@
+package io.taffrail.gateway.registry.rest;
+
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.registry.Registry;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.schema.rules.Deletions;
+import io.taffrail.schema.rules.SchemaLookup;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.StringNode;
+
+/** {@code /contexts}: the name spaces of subjects and ids. */
+final class ContextsEndpoint {
+
+    private final Registry registry;
+
+    ContextsEndpoint(Registry registry) {
+        this.registry = registry;
+    }
+
+    JsonNode list(HttpCall call) {
+        new Scoped(call, "", List.of()).allow("GET");
+        ArrayNode answer = JsonNodeFactory.instance.arrayNode();
+        SchemaLookup.contexts(registry.current()).forEach(answer::add);
+        return answer;
+    }
+
+    JsonNode delete(HttpCall call, String context) {
+        new Scoped(call, context, List.of()).allow("DELETE");
+        RegistryRights.require(call, Operation.ALTER, null);
+        return StringNode.valueOf(registry.change(Deletions.context(context)));
+    }
+}

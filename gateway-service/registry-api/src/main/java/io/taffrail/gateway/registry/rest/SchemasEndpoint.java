@@ -1,0 +1,152 @@
+package io.taffrail.gateway.registry.rest;
+
+import io.taffrail.gateway.registry.Registry;
+import io.taffrail.schema.RegisteredSchema;
+import io.taffrail.schema.RegistryImage;
+import io.taffrail.schema.SchemaType;
+import io.taffrail.schema.Subject;
+import io.taffrail.schema.rules.Parsing;
+import io.taffrail.schema.rules.Refusal;
+import io.taffrail.schema.rules.SchemaLookup;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code /schemas}: by the ids that records carry. What is known already is answered at once. */
+final class SchemasEndpoint {
+
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+    private final Registry registry;
+    private final Parsing parsing;
+
+    SchemasEndpoint(Registry registry, Parsing parsing) {
+        this.registry = registry;
+        this.parsing = parsing;
+    }
+
+    JsonNode answer(Scoped request) {
+        request.allow("GET");
+        return switch (request.segment(1)) {
+            case "" -> list(request);
+            case "types" -> types();
+            case "ids" -> byId(request);
+            case "guids" -> byGuid(request);
+            default -> throw request.unknown();
+        };
+    }
+
+    private JsonNode list(Scoped request) {
+        ArrayNode answer = NODES.arrayNode();
+        new Listing(request)
+                .schemas(registry.current())
+                .forEach(schema -> answer.add(SchemaAnswers.version(schema)));
+        return answer;
+    }
+
+    private static JsonNode types() {
+        ArrayNode answer = NODES.arrayNode();
+        for (SchemaType type : List.of(SchemaType.JSON, SchemaType.PROTOBUF, SchemaType.AVRO)) {
+            answer.add(type.name());
+        }
+        return answer;
+    }
+
+    private JsonNode byId(Scoped request) {
+        if (request.size() < 3 || request.size() > 4) {
+            throw request.unknown();
+        }
+        int id = request.id(2);
+        Subject within = request.querySubject();
+        RegistryImage image = registry.known();
+        RegisteredSchema schema = SchemaLookup.byId(image, id, within);
+        boolean isChanging = request.size() == 4 && !request.segment(3).equals("schema");
+        if (schema == null || isChanging) {
+            image = registry.current();
+            schema = SchemaLookup.byId(image, id, within);
+        }
+        if (schema == null) {
+            throw Refusal.unknownSchema(id);
+        }
+        return switch (request.segment(3)) {
+            case "" -> withHighestId(request, image, formatted(request, image, schema));
+            case "schema" -> SchemaText.of(schema);
+            case "subjects" -> subjects(places(request, image, schema));
+            case "versions" -> versions(places(request, image, schema));
+            default -> throw request.unknown();
+        };
+    }
+
+    private ObjectNode formatted(Scoped request, RegistryImage image, RegisteredSchema schema) {
+        String format = request.call().query("format");
+        @Nullable String text =
+                format == null || format.isBlank()
+                        ? null
+                        : parsing.parse(image, schema).formatted(format);
+        return SchemaAnswers.ofId(schema, text);
+    }
+
+    private static ObjectNode withHighestId(
+            Scoped request, RegistryImage image, ObjectNode answer) {
+        return request.call().flag("fetchMaxId")
+                ? answer.put("maxId", image.lastId(request.context()))
+                : answer;
+    }
+
+    private static List<RegisteredSchema> places(
+            Scoped request, RegistryImage image, RegisteredSchema schema) {
+        boolean isDeletedToo = request.call().flag("deleted");
+        String subject = request.call().query("subject");
+        return image.versionsOf(Subject.parse(schema.subject()).context(), schema.id()).stream()
+                .filter(each -> isDeletedToo || !each.isDeleted())
+                .filter(each -> subject == null || each.subject().equals(subject))
+                .toList();
+    }
+
+    private static JsonNode subjects(List<RegisteredSchema> places) {
+        ArrayNode answer = NODES.arrayNode();
+        places.stream().map(RegisteredSchema::subject).distinct().forEach(answer::add);
+        return answer;
+    }
+
+    private static JsonNode versions(List<RegisteredSchema> places) {
+        ArrayNode answer = NODES.arrayNode();
+        places.forEach(each ->
+                answer.addObject().put("subject", each.subject()).put("version", each.version()));
+        return answer;
+    }
+
+    private JsonNode byGuid(Scoped request) {
+        UUID guid = guid(request.segment(2));
+        RegistryImage image = registry.current();
+        ArrayNode ids = NODES.arrayNode();
+        RegisteredSchema any = null;
+        for (String context : SchemaLookup.contexts(image)) {
+            Integer id = image.idOf(context, guid);
+            if (id != null) {
+                ids.addObject().put("context", context).put("id", id);
+                any = any == null ? image.schema(context, id) : any;
+            }
+        }
+        if (any == null) {
+            throw Refusal.unknownSchema(request.segment(2));
+        }
+        return switch (request.segment(3)) {
+            case "" -> formatted(request, image, any);
+            case "ids" -> ids;
+            default -> throw request.unknown();
+        };
+    }
+
+    private static UUID guid(String text) {
+        try {
+            return UUID.fromString(text);
+        } catch (IllegalArgumentException e) {
+            throw Refusal.unknownSchema(text);
+        }
+    }
+}

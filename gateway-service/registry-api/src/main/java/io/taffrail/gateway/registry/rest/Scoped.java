@@ -1,0 +1,112 @@
+package io.taffrail.gateway.registry.rest;
+
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.schema.RegistryImage;
+import io.taffrail.schema.Subject;
+import io.taffrail.schema.SubjectConfig;
+import io.taffrail.schema.rules.Refusal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request and the context in which its names are meant.
+ *
+ * @param path without the part that names the context
+ */
+record Scoped(HttpCall call, String context, List<String> path) {
+
+    private static final String LATEST = "latest";
+
+    /** A part of the path; empty behind its end. */
+    String segment(int index) {
+        return index < path.size() ? path.get(index) : "";
+    }
+
+    int size() {
+        return path.size();
+    }
+
+    /** The subject that the path names, by its full name. */
+    Subject subject(int index) {
+        return Subject.within(context, segment(index));
+    }
+
+    /** The same, or the one that its settings name in its place. */
+    Subject subject(int index, RegistryImage image) {
+        Subject named = subject(index);
+        SubjectConfig config = image.config(named.text());
+        return config == null || config.alias() == null
+                ? named
+                : Subject.within(named.context(), config.alias());
+    }
+
+    /** A subject of the query, or the context alone; null without either. */
+    @Nullable Subject querySubject() {
+        String named = call.query("subject");
+        if (named != null) {
+            return Subject.within(context, named);
+        }
+        return context.equals(Subject.DEFAULT_CONTEXT) ? null : new Subject(context, "");
+    }
+
+    /**
+     * @return null for the latest
+     */
+    @Nullable Integer version(int index) {
+        String text = segment(index);
+        if (text.equalsIgnoreCase(LATEST) || text.equals("-1")) {
+            return null;
+        }
+        try {
+            int version = Integer.parseInt(text);
+            if (version > 0) {
+                return version;
+            }
+        } catch (NumberFormatException e) {
+            // Said below.
+        }
+        throw Refusal.invalidVersion(text);
+    }
+
+    int id(int index) {
+        try {
+            return Integer.parseInt(segment(index));
+        } catch (NumberFormatException e) {
+            throw new ProblemException(
+                    Problem.notFound("id " + segment(index) + " is not a whole number"));
+        }
+    }
+
+    boolean isMethod(String method) {
+        boolean isHeadForGet = method.equals("GET") && call.method().equals("HEAD");
+        return isHeadForGet || call.method().equals(method);
+    }
+
+    void allow(String... methods) {
+        for (String method : methods) {
+            if (isMethod(method)) {
+                return;
+            }
+        }
+        String allowed = String.join(", ", methods);
+        call.response().setHeader("Allow", allowed);
+        throw new ProblemException(
+                new Problem(
+                        405,
+                        405,
+                        "method-not-allowed",
+                        "Method not allowed",
+                        call.method() + " is not possible here: use " + allowed,
+                        false));
+    }
+
+    ProblemException unknown() {
+        return new ProblemException(
+                Problem.notFound(
+                        "there is nothing at "
+                                + call.path()
+                                + ": /openapi.json lists what there is"));
+    }
+}

@@ -1,0 +1,130 @@
+package io.taffrail.gateway.registry.rest;
+
+import io.taffrail.gateway.registry.Registry;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.schema.Compatibility;
+import io.taffrail.schema.ConfigJson;
+import io.taffrail.schema.Mode;
+import io.taffrail.schema.RegistryImage;
+import io.taffrail.schema.Subject;
+import io.taffrail.schema.SubjectConfig;
+import io.taffrail.schema.rules.Refusal;
+import io.taffrail.schema.rules.Scope;
+import io.taffrail.schema.rules.SettingChanges;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code /config} and {@code /mode}, of the registry, a context or a subject. */
+final class SettingsEndpoint {
+
+    private final Registry registry;
+    private final RequestReader requests;
+
+    SettingsEndpoint(Registry registry, RequestReader requests) {
+        this.registry = registry;
+        this.requests = requests;
+    }
+
+    JsonNode config(Scoped request) throws IOException, InterruptedException {
+        requireShort(request);
+        request.allow("GET", "PUT", "DELETE");
+        String subject = subject(request);
+        if (request.isMethod("GET")) {
+            return json(readConfig(request, subject));
+        }
+        RegistryRights.require(request.call(), Operation.ALTER_CONFIGS, subject);
+        if (request.isMethod("DELETE")) {
+            return json(registry.change(SettingChanges.withoutConfig(subject)));
+        }
+        SubjectConfig wanted = requests.config(request.call());
+        registry.change(SettingChanges.config(subject, wanted));
+        return echo(wanted);
+    }
+
+    private static void requireShort(Scoped request) {
+        if (request.size() > 2) {
+            throw request.unknown();
+        }
+    }
+
+    /** Null for the whole registry. */
+    private static @Nullable String subject(Scoped request) {
+        String subject = request.subject(1).text();
+        return subject.isEmpty() ? null : subject;
+    }
+
+    private SubjectConfig readConfig(Scoped request, @Nullable String subject) {
+        RegistryImage image = registry.current();
+        if (request.call().flag("defaultToGlobal")) {
+            return Scope.config(image, subject);
+        }
+        SubjectConfig own = Scope.ownConfig(image, subject);
+        if (own == null) {
+            throw Refusal.noCompatibility(String.valueOf(subject));
+        }
+        return own;
+    }
+
+    private static JsonNode json(SubjectConfig config) {
+        return ConfigJson.write(JsonNodeFactory.instance.objectNode(), config);
+    }
+
+    /** What was sent, where the level has another name than where it is read. */
+    private static JsonNode echo(SubjectConfig config) {
+        ObjectNode answer = JsonNodeFactory.instance.objectNode();
+        Compatibility level = config.compatibility();
+        if (level != null) {
+            answer.put("compatibility", level.name());
+        }
+        return ConfigJson.write(answer, config.with(null));
+    }
+
+    JsonNode mode(Scoped request) throws IOException, InterruptedException {
+        requireShort(request);
+        request.allow("GET", "PUT", "DELETE");
+        String subject = subject(request);
+        if (request.isMethod("GET")) {
+            return json(readMode(request, subject));
+        }
+        RegistryRights.require(request.call(), Operation.ALTER_CONFIGS, subject);
+        if (request.isMethod("DELETE")) {
+            return json(registry.change(SettingChanges.withoutMode(subject)));
+        }
+        String name = requests.member(request.call(), "mode");
+        Mode wanted = Mode.parse(name);
+        if (wanted == null) {
+            throw Refusal.invalidMode(name);
+        }
+        if (subject != null && !Subject.parse(subject).name().isEmpty()) {
+            requireValid(subject);
+        }
+        return json(
+                registry.change(
+                        SettingChanges.mode(subject, wanted, request.call().flag("force"))));
+    }
+
+    private static void requireValid(String subject) {
+        if (!Subject.parse(subject).isValid()) {
+            throw Refusal.invalidSubject(subject);
+        }
+    }
+
+    private Mode readMode(Scoped request, @Nullable String subject) {
+        RegistryImage image = registry.current();
+        if (request.call().flag("defaultToGlobal")) {
+            return Scope.mode(image, subject);
+        }
+        Mode own = Scope.ownMode(image, subject);
+        if (own == null) {
+            throw Refusal.noMode(String.valueOf(subject));
+        }
+        return own;
+    }
+
+    private static JsonNode json(Mode mode) {
+        return JsonNodeFactory.instance.objectNode().put("mode", mode.name());
+    }
+}

@@ -1,0 +1,209 @@
+package io.taffrail.gateway.registry.rest;
+
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.registry.Registry;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.schema.RegisteredSchema;
+import io.taffrail.schema.RegistryImage;
+import io.taffrail.schema.Subject;
+import io.taffrail.schema.rules.Deletions;
+import io.taffrail.schema.rules.Parsing;
+import io.taffrail.schema.rules.Refusal;
+import io.taffrail.schema.rules.Registration;
+import io.taffrail.schema.rules.SchemaLookup;
+import io.taffrail.schema.rules.SchemaRequest;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.IntNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/** {@code /subjects}: names, versions, registration, deletion. */
+final class SubjectsEndpoint {
+
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+    private final Registry registry;
+    private final Parsing parsing;
+    private final RequestReader requests;
+
+    SubjectsEndpoint(Registry registry, Parsing parsing, RequestReader requests) {
+        this.registry = registry;
+        this.parsing = parsing;
+        this.requests = requests;
+    }
+
+    JsonNode answer(Scoped request) throws IOException, InterruptedException {
+        boolean isOfVersions = request.size() < 3 || request.segment(2).equals("versions");
+        if (request.size() == 3 && request.segment(2).equals("metadata")) {
+            return latestWith(request);
+        }
+        if (!isOfVersions) {
+            throw request.unknown();
+        }
+        return switch (request.size()) {
+            case 1 -> list(request);
+            case 2 -> subject(request);
+            case 3 -> versions(request);
+            case 4 -> version(request);
+            case 5 -> ofVersion(request);
+            default -> throw request.unknown();
+        };
+    }
+
+    private JsonNode list(Scoped request) {
+        request.allow("GET");
+        RegistryImage image = registry.current();
+        boolean isVerbose = request.call().flag("verbose");
+        ArrayNode subjects = NODES.arrayNode();
+        for (String name : new Listing(request).subjects(image)) {
+            if (isVerbose) {
+                subjects.add(SubjectSummary.of(image, name));
+            } else {
+                subjects.add(name);
+            }
+        }
+        return subjects;
+    }
+
+    private JsonNode subject(Scoped request) throws IOException, InterruptedException {
+        request.allow("POST", "DELETE");
+        return request.isMethod("POST") ? lookUp(request) : deleteSubject(request);
+    }
+
+    /** Whether a schema is registered, and as which version. */
+    private JsonNode lookUp(Scoped request) throws IOException, InterruptedException {
+        HttpCall call = request.call();
+        RegistryImage image = registry.current();
+        Subject subject = request.subject(1, image);
+        RegistryRights.require(call, Operation.DESCRIBE, subject.text());
+        SchemaRequest wanted = requests.schema(call);
+        return SchemaAnswers.version(
+                new SchemaLookup(parsing)
+                        .find(
+                                image,
+                                subject,
+                                wanted,
+                                call.flag("normalize"),
+                                call.flag("deleted")));
+    }
+
+    private JsonNode deleteSubject(Scoped request) {
+        String subject = request.subject(1, registry.current()).text();
+        RegistryRights.require(request.call(), Operation.DELETE, subject);
+        List<Integer> deleted =
+                registry.change(Deletions.subject(subject, request.call().flag("permanent")));
+        return numbers(deleted);
+    }
+
+    private static ArrayNode numbers(List<Integer> numbers) {
+        ArrayNode answer = NODES.arrayNode();
+        numbers.forEach(answer::add);
+        return answer;
+    }
+
+    private JsonNode versions(Scoped request) throws IOException, InterruptedException {
+        request.allow("GET", "POST");
+        if (request.isMethod("POST")) {
+            return register(request);
+        }
+        RegistryImage image = registry.current();
+        String subject = visible(request, image);
+        boolean isDeletedOnly = request.call().flag("deletedOnly");
+        boolean hasDeleted = isDeletedOnly || request.call().flag("deleted");
+        if (image.versions(subject).isEmpty() || !hasDeleted && !image.hasSubject(subject)) {
+            throw Refusal.unknownSubject(subject);
+        }
+        return numbers(
+                image.versions(subject).values().stream()
+                        .filter(each -> each.isDeleted() ? hasDeleted : !isDeletedOnly)
+                        .map(RegisteredSchema::version)
+                        .toList());
+    }
+
+    private String visible(Scoped request, RegistryImage image) {
+        String subject = request.subject(1, image).text();
+        RegistryRights.require(request.call(), Operation.DESCRIBE, subject);
+        return subject;
+    }
+
+    private JsonNode register(Scoped request) throws IOException, InterruptedException {
+        HttpCall call = request.call();
+        Subject subject = request.subject(1, registry.known());
+        RegistryRights.require(call, Operation.WRITE, subject.text());
+        SchemaRequest wanted = requests.schema(call);
+        return SchemaAnswers.version(
+                registry.change(
+                        new Registration(parsing, subject, wanted, call.flag("normalize"))));
+    }
+
+    private JsonNode version(Scoped request) {
+        request.allow("GET", "DELETE");
+        Integer version = request.version(3);
+        if (request.isMethod("GET")) {
+            return SchemaAnswers.version(find(request, version, request.call().flag("deleted")));
+        }
+        String subject = request.subject(1, registry.current()).text();
+        RegistryRights.require(request.call(), Operation.DELETE, subject);
+        return IntNode.valueOf(
+                registry.change(
+                        Deletions.version(subject, version, request.call().flag("permanent"))));
+    }
+
+    private RegisteredSchema find(Scoped request, @Nullable Integer version, boolean isDeletedToo) {
+        RegistryImage image = registry.current();
+        String subject = visible(request, image);
+        RegisteredSchema found =
+                version == null ? image.latest(subject) : image.versions(subject).get(version);
+        if (found != null && (isDeletedToo || !found.isDeleted())) {
+            return found;
+        }
+        boolean isKnown =
+                isDeletedToo ? !image.versions(subject).isEmpty() : image.hasSubject(subject);
+        throw isKnown && version != null
+                ? Refusal.unknownVersion(version)
+                : Refusal.unknownSubject(subject);
+    }
+
+    private JsonNode ofVersion(Scoped request) {
+        request.allow("GET");
+        boolean isForReferences = request.segment(4).equals("referencedby");
+        RegisteredSchema schema =
+                find(
+                        request,
+                        request.version(3),
+                        isForReferences || request.call().flag("deleted"));
+        return switch (request.segment(4)) {
+            case "schema" -> SchemaText.of(schema);
+            case "referencedby" ->
+                    numbers(
+                            registry.image().usersOf(schema).stream()
+                                    .map(RegisteredSchema::id)
+                                    .distinct()
+                                    .sorted()
+                                    .toList());
+            default -> throw request.unknown();
+        };
+    }
+
+    /** The newest version whose metadata has the given properties. */
+    private JsonNode latestWith(Scoped request) {
+        request.allow("GET");
+        RegistryImage image = registry.current();
+        String subject = visible(request, image);
+        if (!image.hasSubject(subject)) {
+            throw Refusal.unknownSubject(subject);
+        }
+        List<String> keys = request.call().queryAll("key");
+        List<String> values = request.call().queryAll("value");
+        boolean isDeletedToo = request.call().flag("deleted");
+        return image.versions(subject).values().stream()
+                .filter(each -> isDeletedToo || !each.isDeleted())
+                .filter(each -> Metadata.has(each, keys, values))
+                .reduce((_, later) -> later)
+                .map(SchemaAnswers::version)
+                .orElseThrow(Refusal::unknownSchema);
+    }
+}

@@ -1,0 +1,196 @@
+package io.taffrail.gateway.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.taffrail.gateway.link.MemoryCluster;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.schema.RegisteredSchema;
+import io.taffrail.schema.SchemaType;
+import io.taffrail.schema.Subject;
+import io.taffrail.schema.rules.Deletions;
+import io.taffrail.schema.rules.Refusal;
+import io.taffrail.schema.rules.Registration;
+import io.taffrail.schema.rules.SchemaRequest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class RegistryTest {
+
+    private final MemoryCluster cluster = new MemoryCluster();
+    private final MemoryRegistry one = new MemoryRegistry(cluster);
+    private final MemoryRegistry other = new MemoryRegistry(cluster);
+
+    @AfterEach
+    void close() {
+        assertThat(one.failure()).isNull();
+        assertThat(other.failure()).isNull();
+        one.close();
+        other.close();
+        cluster.close();
+    }
+
+    private static RegisteredSchema register(MemoryRegistry at, String subject, String text) {
+        return at.registry()
+                .change(
+                        new Registration(
+                                at.parsing(),
+                                Subject.parse(subject),
+                                SchemaRequest.of(SchemaType.AVRO, text),
+                                false));
+    }
+
+    @Test
+    void whatOneGatewayRegistersAnotherOneKnows() {
+        RegisteredSchema schema = register(one, "orders-value", "\"int\"");
+
+        assertThat(other.registry().current().latest("orders-value")).isEqualTo(schema);
+    }
+
+    @Test
+    void manyClientsOfTwoGatewaysGetOneIdForEachSchema() throws Exception {
+        int clients = 50;
+        int schemas = 10;
+        List<Callable<RegisteredSchema>> calls =
+                IntStream.range(0, clients * schemas)
+                        .mapToObj(i ->
+                                (Callable<RegisteredSchema>)
+                                        () ->
+                                                register(
+                                                        i % 2 == 0 ? one : other,
+                                                        "subject-" + i % 7,
+                                                        enumeration(i % schemas)))
+                        .toList();
+
+        Map<String, Integer> ids = new HashMap<>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Future<RegisteredSchema> call : threads.invokeAll(calls)) {
+                RegisteredSchema schema = call.get();
+                Integer known = ids.putIfAbsent(schema.text(), schema.id());
+                assertThat(known == null || known == schema.id()).isTrue();
+            }
+        }
+
+        assertThat(ids).hasSize(schemas);
+        assertThat(ids.values()).doesNotHaveDuplicates();
+        assertThat(one.registry().current().subjects())
+                .isEqualTo(other.registry().current().subjects());
+    }
+
+    @Test
+    void answersThatAreLostChangeNothingOfThat() throws Exception {
+        int changes = 300;
+        var random = new Random(7);
+        Map<Integer, String> texts = new HashMap<>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<RegisteredSchema>> calls = new ArrayList<>();
+            for (int i = 0; i < changes; i++) {
+                int number = random.nextInt(40);
+                MemoryRegistry at = random.nextBoolean() ? one : other;
+                if (random.nextInt(5) == 0) {
+                    cluster.loseNextAnswers(1 + random.nextInt(2));
+                }
+                calls.add(threads.submit(() -> register(at, "s", enumeration(number))));
+            }
+            for (Future<RegisteredSchema> call : calls) {
+                RegisteredSchema schema = call.get();
+                assertThat(texts.merge(schema.version(), schema.text(), (known, _) -> known))
+                        .isEqualTo(schema.text());
+            }
+        }
+
+        List<RegisteredSchema> all = List.copyOf(one.registry().current().versions("s").values());
+        assertThat(all).extracting(RegisteredSchema::text).doesNotHaveDuplicates();
+        assertThat(all).extracting(RegisteredSchema::id).doesNotHaveDuplicates();
+        assertThat(all).hasSize(texts.size());
+    }
+
+    /** Enumerations with a default can follow one another. */
+    private static String enumeration(int number) {
+        return "{\"type\":\"enum\",\"name\":\"E\",\"symbols\":[\"A\",\"B"
+                + number
+                + "\"],\"default\":\"A\"}";
+    }
+
+    @Test
+    void anAnswerThatIsLostIsNoSecondVersion() {
+        register(one, "orders-value", "\"int\"");
+        cluster.loseNextAnswers(1);
+
+        RegisteredSchema schema = register(one, "orders-value", "\"long\"");
+
+        assertThat(schema.version()).isEqualTo(2);
+        assertThat(other.registry().current().versions("orders-value")).hasSize(2);
+    }
+
+    @Test
+    void aDeletionWhoseAnswerIsLostIsNotRefusedAsRepeated() {
+        register(one, "orders-value", "\"int\"");
+        cluster.loseNextAnswers(1);
+
+        assertThat(one.registry().change(Deletions.subject("orders-value", false)))
+                .containsExactly(1);
+    }
+
+    @Test
+    void aRefusalNeedsNoTopic() {
+        assertThatThrownBy(() -> one.registry().change(Deletions.subject("nothing", false)))
+                .isInstanceOf(Refusal.class)
+                .hasMessage("Subject 'nothing' not found.");
+
+        assertThat(cluster.image().topic("_schemas")).isNull();
+    }
+
+    @Test
+    void aRegistryThatBeginsReadsWhatIsThere() {
+        register(one, "orders-value", "\"int\"");
+        register(one, "orders-key", "\"string\"");
+
+        try (var later = new MemoryRegistry(cluster)) {
+            assertThat(later.registry().known().subjects())
+                    .containsExactly("orders-key", "orders-value");
+        }
+    }
+
+    @Test
+    void anIdThatWasDeletedForGoodNeverComesBackWithAnotherSchema() {
+        register(one, "kept", "\"int\"");
+        register(one, "gone", "\"long\"");
+        one.registry().change(Deletions.subject("gone", false));
+        one.registry().change(Deletions.subject("gone", true));
+        cluster.compact(new TopicPartition("_schemas", 0));
+
+        try (var later = new MemoryRegistry(cluster)) {
+            assertThat(register(later, "new", "\"string\"").id()).isEqualTo(3);
+            assertThat(register(later, "kept", "\"int\"").id()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aDeletedTopicTakesTheSchemasWithIt() {
+        register(one, "orders-value", "\"int\"");
+
+        cluster.deleteTopic("_schemas").join();
+
+        assertThat(one.registry().current().subjects()).isEmpty();
+        assertThat(register(one, "orders-value", "\"long\"").version()).isEqualTo(1);
+    }
+
+    @Test
+    void aLogThatCannotBeReadIsReadAgain() {
+        cluster.refuseNextFetches(Rejection.NOT_LEADER_OR_FOLLOWER, Rejection.NETWORK_EXCEPTION);
+        register(one, "orders-value", "\"int\"");
+
+        assertThat(other.registry().current().hasSubject("orders-value")).isTrue();
+    }
+}

@@ -1,0 +1,77 @@
+package io.taffrail.schema.rules;
+
+import io.taffrail.schema.Compatibility;
+import io.taffrail.schema.RegisteredSchema;
+import io.taffrail.schema.RegistryImage;
+import io.taffrail.schema.SchemaType;
+import io.taffrail.schema.format.ParsedSchema;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Whether a schema may follow others. */
+public final class Comparison {
+
+    private final Parsing parsing;
+
+    public Comparison(Parsing parsing) {
+        this.parsing = parsing;
+    }
+
+    /**
+     * What speaks against it; empty when nothing does.
+     *
+     * @param before the versions that it follows, the oldest first
+     */
+    public List<String> objections(
+            RegistryImage image,
+            ParsedSchema next,
+            List<RegisteredSchema> before,
+            Compatibility level) {
+        if (level == Compatibility.NONE || before.isEmpty()) {
+            return List.of();
+        }
+        List<RegisteredSchema> compared =
+                level.isTransitive() ? before.reversed() : List.of(before.getLast());
+        for (RegisteredSchema each : compared) {
+            List<String> found = objections(image, next, each, level);
+            if (!found.isEmpty()) {
+                return found;
+            }
+        }
+        return List.of();
+    }
+
+    private List<String> objections(
+            RegistryImage image, ParsedSchema next, RegisteredSchema old, Compatibility level) {
+        List<String> found = new ArrayList<>();
+        if (old.type() != next.type()) {
+            found.add(typeChange(next.type(), old));
+        } else {
+            ParsedSchema older = parsing.parse(image, old);
+            if (level.readsOlder()) {
+                next.obstaclesToRead(older)
+                        .forEach(obstacle ->
+                                found.add("the new schema cannot read old records: " + obstacle));
+            }
+            if (level.isReadByOlder()) {
+                older.obstaclesToRead(next)
+                        .forEach(obstacle ->
+                                found.add("the old schema cannot read new records: " + obstacle));
+            }
+        }
+        if (!found.isEmpty()) {
+            found.add("oldSchemaVersion: " + old.version());
+            found.add("oldSchema: '" + old.text() + "'");
+            found.add("compatibility: '" + level + "'");
+        }
+        return found;
+    }
+
+    private static String typeChange(SchemaType type, RegisteredSchema old) {
+        return "the type changes from "
+                + old.type()
+                + " to "
+                + type
+                + ": use another subject, or compatibility NONE";
+    }
+}

@@ -1,0 +1,155 @@
+package io.taffrail.schema.rules;
+
+import io.taffrail.schema.RegisteredSchema;
+import io.taffrail.schema.RegistryEntry;
+import io.taffrail.schema.RegistryEntry.ConfigWritten;
+import io.taffrail.schema.RegistryEntry.ContextWritten;
+import io.taffrail.schema.RegistryEntry.IdsReserved;
+import io.taffrail.schema.RegistryEntry.ModeWritten;
+import io.taffrail.schema.RegistryEntry.SchemaRemoved;
+import io.taffrail.schema.RegistryEntry.SchemaWritten;
+import io.taffrail.schema.RegistryEntry.SubjectDeleted;
+import io.taffrail.schema.RegistryImage;
+import io.taffrail.schema.Subject;
+import io.taffrail.schema.rules.Change.Decision;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes versions and subjects: first softly, after which their ids still read records, and then
+ * for good.
+ */
+public final class Deletions {
+
+    private Deletions() {}
+
+    /**
+     * @param wanted null for the newest
+     */
+    public static Change<Integer> version(
+            String subject, @Nullable Integer wanted, boolean isPermanent) {
+        return (image, nowMs) -> {
+            RegisteredSchema schema = find(image, subject, wanted);
+            if (schema.isDeleted() && !isPermanent) {
+                throw Refusal.versionDeleted(subject, schema.version());
+            }
+            requireWritable(image, subject);
+            requireUnused(image, schema);
+            if (isPermanent) {
+                if (!schema.isDeleted()) {
+                    throw Refusal.versionNotDeleted(subject, schema.version());
+                }
+                return new Decision<>(removal(image, List.of(schema)), schema.version());
+            }
+            List<RegistryEntry> entries = new ArrayList<>();
+            entries.add(new SchemaWritten(schema.deleted(nowMs)));
+            boolean isLast =
+                    image.versions(subject).values().stream()
+                            .allMatch(
+                                    each -> each.isDeleted() || each.version() == schema.version());
+            if (isLast) {
+                entries.addAll(withoutSettings(image, subject));
+            }
+            return new Decision<>(entries, schema.version());
+        };
+    }
+
+    private static RegisteredSchema find(
+            RegistryImage image, String subject, @Nullable Integer wanted) {
+        if (image.versions(subject).isEmpty()) {
+            throw Refusal.unknownSubject(subject);
+        }
+        RegisteredSchema schema =
+                wanted == null ? image.latest(subject) : image.versions(subject).get(wanted);
+        if (schema == null) {
+            throw wanted == null ? Refusal.unknownSubject(subject) : Refusal.unknownVersion(wanted);
+        }
+        return schema;
+    }
+
+    /** Answers with the versions that it has deleted. */
+    public static Change<List<Integer>> subject(String subject, boolean isPermanent) {
+        return (image, _) -> {
+            Collection<RegisteredSchema> all = image.versions(subject).values();
+            if (all.isEmpty()) {
+                throw Refusal.unknownSubject(subject);
+            }
+            boolean isDeleted = !image.hasSubject(subject);
+            if (isDeleted && !isPermanent) {
+                throw Refusal.subjectDeleted(subject);
+            }
+            requireWritable(image, subject);
+            List<RegisteredSchema> versions =
+                    all.stream().filter(each -> isPermanent || !each.isDeleted()).toList();
+            versions.forEach(each -> requireUnused(image, each));
+            List<Integer> answer = versions.stream().map(RegisteredSchema::version).toList();
+            if (isPermanent) {
+                if (!isDeleted) {
+                    throw Refusal.subjectNotDeleted(subject);
+                }
+                return new Decision<>(removal(image, versions), answer);
+            }
+            List<RegistryEntry> entries = new ArrayList<>();
+            entries.add(new SubjectDeleted(subject, answer.getLast()));
+            entries.addAll(withoutSettings(image, subject));
+            return new Decision<>(entries, answer);
+        };
+    }
+
+    /** A context goes when it has no subjects left. */
+    public static Change<String> context(String context) {
+        return (image, _) -> {
+            boolean isUsed =
+                    image.subjects().stream()
+                            .anyMatch(each -> Subject.parse(each).context().equals(context));
+            if (isUsed) {
+                throw Refusal.contextNotEmpty(context);
+            }
+            return new Decision<>(
+                    image.contexts().contains(context)
+                            ? List.of(new ContextWritten(context, true))
+                            : List.of(),
+                    context);
+        };
+    }
+
+    static void requireWritable(RegistryImage image, @Nullable String subject) {
+        if (Scope.mode(image, subject).isReadOnly()) {
+            throw Refusal.notPermitted(
+                    (subject == null ? "The registry" : "Subject " + subject)
+                            + " is in read-only mode");
+        }
+    }
+
+    private static void requireUnused(RegistryImage image, RegisteredSchema schema) {
+        List<String> users =
+                image.usersOf(schema).stream()
+                        .map(user -> user.subject() + " version " + user.version())
+                        .toList();
+        if (!users.isEmpty()) {
+            throw Refusal.referenced(schema.subject(), schema.version(), users);
+        }
+    }
+
+    private static List<RegistryEntry> removal(
+            RegistryImage image, List<RegisteredSchema> schemas) {
+        List<RegistryEntry> entries = new ArrayList<>();
+        // First, so that no id comes back however much of this is read.
+        entries.add(new IdsReserved(image.lastIds()));
+        schemas.forEach(each -> entries.add(new SchemaRemoved(each.subject(), each.version())));
+        return entries;
+    }
+
+    private static List<RegistryEntry> withoutSettings(RegistryImage image, String subject) {
+        List<RegistryEntry> entries = new ArrayList<>();
+        if (image.mode(subject) != null) {
+            entries.add(new ModeWritten(subject, null));
+        }
+        if (image.config(subject) != null) {
+            entries.add(new ConfigWritten(subject, null));
+        }
+        return entries;
+    }
+}

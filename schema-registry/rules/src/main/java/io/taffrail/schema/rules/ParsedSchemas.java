@@ -1,0 +1,56 @@
+package io.taffrail.schema.rules;
+
+import io.taffrail.schema.format.InvalidSchema;
+import io.taffrail.schema.format.ParsedSchema;
+import io.taffrail.schema.format.SchemaParser;
+import io.taffrail.schema.format.SchemaSource;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Remembers the schemas that were parsed last, since the same ones come again and again. */
+public final class ParsedSchemas implements Parsing.Parser {
+
+    private static final int REMEMBERED_MAX = 1_000;
+
+    /**
+     * @param isNew whether it was held to the rules for new schemas
+     */
+    private record Key(SchemaSource source, boolean isNew) {}
+
+    private final Map<Key, ParsedSchema> known =
+            new LinkedHashMap<>(16, 0.75f, true) {
+                private static final long serialVersionUID = 1L;
+
+                @Override
+                protected boolean removeEldestEntry(Map.Entry<Key, ParsedSchema> eldest) {
+                    return size() > REMEMBERED_MAX;
+                }
+            };
+
+    @Override
+    public ParsedSchema parse(SchemaSource source) throws InvalidSchema {
+        return parse(new Key(source, true));
+    }
+
+    @Override
+    public ParsedSchema parseRegistered(SchemaSource source) throws InvalidSchema {
+        return parse(new Key(source, false));
+    }
+
+    private ParsedSchema parse(Key key) throws InvalidSchema {
+        synchronized (known) {
+            ParsedSchema found = known.get(key);
+            if (found != null) {
+                return found;
+            }
+        }
+        ParsedSchema parsed =
+                key.isNew
+                        ? SchemaParser.parse(key.source)
+                        : SchemaParser.parseRegistered(key.source);
+        synchronized (known) {
+            known.put(key, parsed);
+        }
+        return parsed;
+    }
+}

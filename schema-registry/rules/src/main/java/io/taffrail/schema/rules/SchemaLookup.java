@@ -1,0 +1,109 @@
+package io.taffrail.schema.rules;
+
+import io.taffrail.schema.RegisteredSchema;
+import io.taffrail.schema.RegistryImage;
+import io.taffrail.schema.SchemaContent;
+import io.taffrail.schema.Subject;
+import io.taffrail.schema.SubjectConfig;
+import io.taffrail.schema.format.ParsedSchema;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Finds what is registered, by its text or by its id. */
+public final class SchemaLookup {
+
+    private final Parsing parsing;
+
+    public SchemaLookup(Parsing parsing) {
+        this.parsing = parsing;
+    }
+
+    /** The schema that a client has sent, in the form in which the subject keeps its schemas. */
+    public ParsedSchema parse(
+            RegistryImage image, Subject subject, SchemaRequest request, boolean isNormalized) {
+        SubjectConfig config = Scope.config(image, subject.text());
+        ParsedSchema parsed = parsing.parseRegistered(image, subject.context(), request.content());
+        return isNormalized || Boolean.TRUE.equals(config.normalize())
+                ? parsed.normalized()
+                : parsed;
+    }
+
+    /**
+     * The version of the subject that has this text.
+     *
+     * @throws Refusal when there is none
+     */
+    public RegisteredSchema find(
+            RegistryImage image,
+            Subject subject,
+            SchemaRequest request,
+            boolean isNormalized,
+            boolean isDeletedToo) {
+        String name = subject.text();
+        boolean isKnown = isDeletedToo ? !image.versions(name).isEmpty() : image.hasSubject(name);
+        if (!isKnown) {
+            throw Refusal.unknownSubject(name);
+        }
+        ParsedSchema parsed = parse(image, subject, request, isNormalized);
+        RegisteredSchema found = null;
+        for (RegisteredSchema each : image.versions(name).values()) {
+            boolean isMeant = (isDeletedToo || !each.isDeleted()) && isSame(each, parsed, request);
+            found = isMeant ? each : found;
+        }
+        if (found == null) {
+            throw Refusal.unknownSchema();
+        }
+        return found;
+    }
+
+    /** A client that looks its schema up may leave out its metadata and rules. */
+    private static boolean isSame(
+            RegisteredSchema known, ParsedSchema parsed, SchemaRequest request) {
+        var wanted =
+                new SchemaContent(
+                        parsed.type(),
+                        parsed.text(),
+                        request.references(),
+                        request.metadata() == null ? known.metadata() : request.metadata(),
+                        request.ruleSet() == null ? known.ruleSet() : request.ruleSet());
+        return known.content().equals(wanted);
+    }
+
+    /**
+     * The schema with that id, or null. Without a context it is looked for in the default one, and
+     * then in the others.
+     *
+     * @param within the context, or a subject that should have it; null for any
+     */
+    public static @Nullable RegisteredSchema byId(
+            RegistryImage image, int id, @Nullable Subject within) {
+        if (within != null && !within.isInDefaultContext()) {
+            return image.schema(within.context(), id);
+        }
+        RegisteredSchema found = image.schema(Subject.DEFAULT_CONTEXT, id);
+        boolean isOfSubject =
+                within == null
+                        || within.name().isEmpty()
+                        || image.versionsOf(Subject.DEFAULT_CONTEXT, id).stream()
+                                .anyMatch(each -> each.subject().equals(within.name()));
+        if (found != null && isOfSubject) {
+            return found;
+        }
+        for (String context : image.contexts()) {
+            RegisteredSchema other = image.schema(context, id);
+            if (other != null) {
+                return other;
+            }
+        }
+        return found;
+    }
+
+    /** All contexts, the default one first. */
+    public static List<String> contexts(RegistryImage image) {
+        List<String> contexts = new ArrayList<>();
+        contexts.add(Subject.DEFAULT_CONTEXT);
+        contexts.addAll(image.contexts());
+        return contexts;
+    }
+}

@@ -1,0 +1,95 @@
+package io.taffrail.schema.rules;
+
+import io.taffrail.schema.Compatibility;
+import io.taffrail.schema.Mode;
+import io.taffrail.schema.RegistryImage;
+import io.taffrail.schema.Subject;
+import io.taffrail.schema.SubjectConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which settings hold for a subject: its own, then those of its context (for the default context
+ * those of the registry), then the global ones, then the defaults.
+ */
+public final class Scope {
+
+    public static final Compatibility DEFAULT_COMPATIBILITY = Compatibility.BACKWARD;
+    public static final Mode DEFAULT_MODE = Mode.READWRITE;
+
+    private static final String GLOBAL = new Subject(Subject.GLOBAL_CONTEXT, "").text();
+
+    private Scope() {}
+
+    /** Each setting from the nearest place that has it. */
+    public static SubjectConfig config(RegistryImage image, @Nullable String subject) {
+        Compatibility compatibility = null;
+        Boolean normalize = null;
+        String alias = null;
+        var further = new TreeMap<String, String>();
+        for (SubjectConfig each : places(subject, image::config)) {
+            compatibility = compatibility == null ? each.compatibility() : compatibility;
+            normalize = normalize == null ? each.normalize() : normalize;
+            alias = alias == null ? each.alias() : alias;
+            each.further().forEach(further::putIfAbsent);
+        }
+        return new SubjectConfig(
+                compatibility == null ? DEFAULT_COMPATIBILITY : compatibility,
+                normalize,
+                alias,
+                further);
+    }
+
+    public static Mode mode(RegistryImage image, @Nullable String subject) {
+        if (image.mode(null) == Mode.READONLY_OVERRIDE) {
+            return Mode.READONLY_OVERRIDE;
+        }
+        List<Mode> modes = places(subject, image::mode);
+        return modes.isEmpty() ? DEFAULT_MODE : modes.getFirst();
+    }
+
+    /** The level that the registry, a context or a subject has itself. */
+    public static @Nullable SubjectConfig ownConfig(RegistryImage image, @Nullable String subject) {
+        SubjectConfig own = image.config(subject);
+        if (subject != null) {
+            return own;
+        }
+        SubjectConfig known = own == null ? SubjectConfig.NOTHING : own;
+        return known.compatibility() == null ? known.with(DEFAULT_COMPATIBILITY) : known;
+    }
+
+    /** The mode that the registry, a context or a subject has itself. */
+    public static @Nullable Mode ownMode(RegistryImage image, @Nullable String subject) {
+        if (image.mode(null) == Mode.READONLY_OVERRIDE) {
+            return Mode.READONLY_OVERRIDE;
+        }
+        Mode own = image.mode(subject);
+        return own == null && subject == null ? DEFAULT_MODE : own;
+    }
+
+    private static <T> List<T> places(
+            @Nullable String subject, Function<@Nullable String, @Nullable T> of) {
+        List<T> found = new ArrayList<>();
+        if (subject != null) {
+            add(found, of.apply(subject));
+        }
+        Subject parsed = Subject.parse(subject == null ? "" : subject);
+        add(
+                found,
+                of.apply(
+                        parsed.isInDefaultContext()
+                                ? null
+                                : new Subject(parsed.context(), "").text()));
+        add(found, of.apply(GLOBAL));
+        return found;
+    }
+
+    private static <T> void add(List<T> found, @Nullable T value) {
+        if (value != null) {
+            found.add(value);
+        }
+    }
+}
