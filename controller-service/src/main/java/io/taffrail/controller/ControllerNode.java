@@ -76,6 +76,7 @@ public final class ControllerNode implements AutoCloseable {
         log.listen(new BalanceWatch(log, loop, config.brokerDefaults()));
         log.listen(new Founding());
         log.listen(new FileSettings(log, loop, config));
+        log.listen(new StateTopicWatch(log, loop));
         List<ApiHandler> all =
                 new ArrayList<>(
                         ControllerHandlers.of(

@@ -5,6 +5,7 @@ import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.partition.RecordsDeleted;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
@@ -77,7 +78,7 @@ final class DeleteRecordsHandler implements ApiHandler {
             return CompletableFuture.completedFuture(null);
         }
         TopicImage image = images.get().topic(topic);
-        if (image != null && image.internal()) {
+        if (StateTopics.contains(topic) || (image != null && image.internal())) {
             answer.setErrorCode(ErrorTable.code(Rejection.INVALID_TOPIC_EXCEPTION));
             return CompletableFuture.completedFuture(null);
         }

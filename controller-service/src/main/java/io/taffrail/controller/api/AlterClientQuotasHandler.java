@@ -6,6 +6,7 @@ import io.taffrail.controller.command.ControllerCommand.ChangeQuotas;
 import io.taffrail.controller.command.ControllerCommand.QuotaEdit;
 import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.protocol.api.QuotaHosts;
 import io.taffrail.protocol.api.QuotaMessages;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -66,11 +67,14 @@ final class AlterClientQuotasHandler implements ApiHandler {
                                         operation.key(),
                                         operation.remove() ? null : operation.value()))
                         .toList();
-        return proposer.ask(
-                new ChangeQuotas(entity, edits),
-                Proposer.principal(exchange),
-                TIMEOUT_MS,
-                validateOnly);
+        String principal = Proposer.principal(exchange);
+        return QuotaHosts.resolved(entity)
+                .thenCompose(resolved ->
+                        proposer.ask(
+                                new ChangeQuotas(resolved, edits),
+                                principal,
+                                TIMEOUT_MS,
+                                validateOnly));
     }
 
     private static AlterClientQuotasResponseData response(List<Asked> asked) {

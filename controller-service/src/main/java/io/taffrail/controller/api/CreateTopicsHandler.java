@@ -106,7 +106,7 @@ final class CreateTopicsHandler implements ApiHandler {
             }
             configs.put(config.name(), TopicConfigs.all().canonical(config.name(), config.value()));
         }
-        var absent = CreationDefaults.of(topic.name(), configs, effective);
+        var absent = CreationDefaults.of(topic.name(), configs, effective, proposer.image());
         absent.configs().forEach(configs::putIfAbsent);
         List<List<Integer>> assignment = assignment(topic);
         if (isAssigned && assignment.isEmpty()) {
@@ -157,7 +157,7 @@ final class CreateTopicsHandler implements ApiHandler {
             if (reply instanceof TopicMade made) {
                 result.setNumPartitions(made.partitions())
                         .setReplicationFactor((short) made.replicationFactor())
-                        .setConfigs(configs(answered.getValue().configs()));
+                        .setConfigs(configs(name, answered.getValue().configs()));
                 if (!validateOnly) {
                     result.setTopicId(Ids.wire(made.topicId()));
                 }
@@ -167,11 +167,11 @@ final class CreateTopicsHandler implements ApiHandler {
         return response;
     }
 
-    private List<CreatableTopicConfigs> configs(Map<String, String> own) {
+    private List<CreatableTopicConfigs> configs(String topic, Map<String, String> own) {
         var effective = new EffectiveConfigs(proposer.image(), NOT_A_BROKER, defaults);
         var configs = new ArrayList<CreatableTopicConfigs>();
         for (ConfigKey key : TopicConfigs.all().keys()) {
-            ConfigValue value = effective.topicValue(own, key);
+            ConfigValue value = effective.topicValue(topic, own, key);
             configs.add(
                     new CreatableTopicConfigs()
                             .setName(key.name())

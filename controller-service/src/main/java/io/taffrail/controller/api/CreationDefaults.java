@@ -10,11 +10,16 @@ import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.config.TransactionConfigs;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
+import io.taffrail.kernel.metadata.IdempotencyTopic;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeRole;
+import io.taffrail.kernel.metadata.StateTopics;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What a topic is created with where the request says nothing. The topics of coordinators have
- * defaults of their own, so that it does not matter which client asks first.
+ * What a topic is created with where the request says nothing. The internal topics have defaults of
+ * their own, so that it does not matter which client asks first.
  *
  * @param configs settings that become the topic's own
  */
@@ -23,8 +28,20 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
     /**
      * @param own the settings that the request gives the topic
      */
-    static CreationDefaults of(String topic, Map<String, String> own, EffectiveConfigs effective) {
+    static CreationDefaults of(
+            String topic,
+            Map<String, String> own,
+            EffectiveConfigs effective,
+            MetadataImage image) {
         return switch (topic) {
+            case StateTopics.SCHEMAS ->
+                    new CreationDefaults(
+                            1,
+                            stateReplicas(image),
+                            Map.of(TopicConfigs.CLEANUP_POLICY, "compact"));
+            case IdempotencyTopic.NAME ->
+                    new CreationDefaults(
+                            IdempotencyTopic.PARTITIONS, stateReplicas(image), Map.of());
             case CoordinatedTopics.CONSUMER_OFFSETS -> ofConsumerOffsets(effective);
             case CoordinatedTopics.TRANSACTION_STATE -> ofTransactionState(effective);
             default ->
@@ -47,6 +64,13 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
         return minimum.key().refusal(minimum.value()).isPresent()
                 ? usual
                 : Math.max(usual, Integer.parseInt(minimum.value().strip()));
+    }
+
+    /** Three, or one on each broker of a smaller cluster. */
+    private static int stateReplicas(MetadataImage image) {
+        long brokers =
+                image.nodes().stream().filter(node -> node.role() == NodeRole.BROKER).count();
+        return Math.clamp(brokers, 1, 3);
     }
 
     private static CreationDefaults ofConsumerOffsets(EffectiveConfigs effective) {
@@ -75,18 +99,19 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
                             effective.brokerInt(
                                     CoordinatorConfigs.OFFSETS_TOPIC_REPLICATION_FACTOR));
         }
+        var configs = new HashMap<String, String>();
+        configs.put(TopicConfigs.CLEANUP_POLICY, "compact");
+        configs.put(TopicConfigs.COMPRESSION_TYPE, "uncompressed");
+        configs.put(
+                TopicConfigs.SEGMENT_BYTES,
+                effective.brokerValue(TransactionConfigs.TOPIC_SEGMENT_BYTES).value());
+        ConfigValue minimum = effective.brokerValue(TransactionConfigs.TOPIC_MIN_ISR);
+        // Tools would list every partition of a single node as below its minimum.
+        if (!minimum.isDefault() || Integer.parseInt(minimum.value()) <= replicas) {
+            configs.put(TopicConfigs.MIN_INSYNC_REPLICAS, minimum.value());
+        }
         return new CreationDefaults(
-                effective.brokerInt(TransactionConfigs.TOPIC_NUM_PARTITIONS),
-                replicas,
-                Map.of(
-                        TopicConfigs.CLEANUP_POLICY,
-                        "compact",
-                        TopicConfigs.COMPRESSION_TYPE,
-                        "uncompressed",
-                        TopicConfigs.MIN_INSYNC_REPLICAS,
-                        effective.brokerValue(TransactionConfigs.TOPIC_MIN_ISR).value(),
-                        TopicConfigs.SEGMENT_BYTES,
-                        effective.brokerValue(TransactionConfigs.TOPIC_SEGMENT_BYTES).value()));
+                effective.brokerInt(TransactionConfigs.TOPIC_NUM_PARTITIONS), replicas, configs);
     }
 
     /** Tells who did not ask for so many replicas where the number comes from. */

@@ -49,12 +49,15 @@ public final class FeatureRules {
 
     /**
      * Why the command must not be logged, or nothing when it may: because the cluster's level is
-     * too low for it, or because it asks for a level that this build does not support.
+     * too low for it, because it asks for a level that this build does not support, or because it
+     * would damage an internal topic.
      */
     public static Optional<Refused> objection(MetadataImage image, ControllerCommand command) {
         return command instanceof UpdateFeature update
                 ? unsupported(update)
-                : premature(image, command).or(() -> AgreedSettings.ofOneBroker(command));
+                : premature(image, command)
+                        .or(() -> AgreedSettings.ofOneBroker(command))
+                        .or(() -> StateTopicRules.objection(image, command));
     }
 
     /** The refusal of a command that counts only from a higher level on. */

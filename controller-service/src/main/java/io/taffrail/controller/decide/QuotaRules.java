@@ -67,7 +67,9 @@ final class QuotaRules {
         }
         return ip.equals(QuotaEntity.DEFAULT) || HostRange.isAddress(ip)
                 ? Optional.empty()
-                : refused("'%s' is no address: write one such as 10.0.0.7", ip);
+                : refused(
+                        "'%s' is not an IP address or a resolvable host name: use an address such as 10.0.0.7",
+                        ip);
     }
 
     private static Optional<Refused> objection(QuotaEntity entity, QuotaEdit edit) {

@@ -3,6 +3,7 @@ package io.taffrail.controller.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
@@ -60,7 +61,8 @@ class AccessApiTest {
 
             assertThat(gone.filterResults().getFirst().matchingAcls())
                     .singleElement()
-                    .satisfies(acl -> assertThat(acl.principal()).isEqualTo("User:alice"));
+                    .satisfies(acl -> assertThat(acl.principal()).isEqualTo("User:alice"))
+                    .satisfies(acl -> assertThat(acl.errorMessage()).isNull());
             assertThat(controller.image().access().acls()).isEmpty();
         }
     }
@@ -131,6 +133,37 @@ class AccessApiTest {
             limitMutations(node, null);
             assertThat(errorOf(node, "more", 1)).isEqualTo(Errors.NONE);
         }
+    }
+
+    @Test
+    void aQuotaForAHostNameIsStoredForItsAddress() throws Exception {
+        try (var node = TestNode.broker(0, controller.port())) {
+            assertThat(limitConnections(node, "[not-a-host")).isEqualTo(Errors.INVALID_REQUEST);
+            assertThat(limitConnections(node, "LOCALHOST")).isEqualTo(Errors.NONE);
+
+            assertThat(controller.image().access().quotas().keySet())
+                    .singleElement()
+                    .satisfies(entity ->
+                            assertThat(InetAddress.ofLiteral(entity.ip()).isLoopbackAddress())
+                                    .isTrue());
+        }
+    }
+
+    private static Errors limitConnections(TestNode node, String host) throws Exception {
+        var entry =
+                new EntryData()
+                        .setEntity(
+                                List.of(new EntityData().setEntityType("ip").setEntityName(host)))
+                        .setOps(
+                                List.of(
+                                        new OpData()
+                                                .setKey("connection_creation_rate")
+                                                .setValue(500)));
+        var response =
+                node.ask(
+                        new AlterClientQuotasRequestData().setEntries(List.of(entry)),
+                        AlterClientQuotasResponseData.class);
+        return Errors.forCode(response.entries().getFirst().errorCode());
     }
 
     private static Errors errorOf(TestNode node, String topic, int partitions) throws Exception {

@@ -2,8 +2,10 @@ package io.taffrail.kernel.config;
 
 import io.taffrail.kernel.config.ConfigKey.Synonym;
 import io.taffrail.kernel.config.ConfigValue.Candidate;
+import io.taffrail.kernel.config.StateTopicConfigs.Requirement;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The settings that hold on one node: what a topic says, then what was set at run time on this
- * broker, then for all brokers, then the properties file, then the default. Immutable; make a new
- * one for a new image.
+ * broker, then for all brokers, then the properties file, then the default. {@link
+ * StateTopicConfigs} limits the values of internal topics. Immutable; make a new one for a new
+ * image.
  */
 public final class EffectiveConfigs {
 
@@ -74,7 +77,27 @@ public final class EffectiveConfigs {
     }
 
     public ConfigValue topicValue(String topic, ConfigKey key) {
-        return topicValue(image.configs(ConfigResource.topic(topic)), key);
+        return topicValue(topic, image.configs(ConfigResource.topic(topic)), key);
+    }
+
+    /** The same if the topic had these overrides. */
+    public ConfigValue topicValue(String topic, Map<String, String> own, ConfigKey key) {
+        ConfigValue value = topicValue(own, key);
+        Requirement required = StateTopicConfigs.requirement(topic, key.name());
+        if (required == null || isElectedByEarlierRules(key)) {
+            return value;
+        }
+        var candidates = new ArrayList<>(value.candidates());
+        Candidate usual = candidates.removeLast();
+        candidates.removeIf(each -> !required.allows(each.value(), each.source()));
+        candidates.add(new Candidate(usual.name(), required.value(), ConfigSource.DEFAULT));
+        return new ConfigValue(key, candidates);
+    }
+
+    /** Controllers of two releases must elect the same leader. */
+    private boolean isElectedByEarlierRules(ConfigKey key) {
+        return key.name().equals(TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE)
+                && image.featureLevel(RulesLevels.FEATURE) < RulesLevels.CLEAN_STATE_ELECTIONS;
     }
 
     /** The setting of a topic that has, or would have, these settings of its own. */

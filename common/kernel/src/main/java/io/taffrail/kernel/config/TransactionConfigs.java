@@ -51,7 +51,7 @@ public final class TransactionConfigs {
                         INT,
                         2,
                         atLeast(1),
-                        "The min.insync.replicas that __transaction_state is created with.")
+                        "The min.insync.replicas that __transaction_state is created with. The default does not apply to a topic with one replica.")
                 .with(
                         TOPIC_SEGMENT_BYTES,
                         INT,

@@ -16,7 +16,8 @@ public record RulesLevels(short min, short max) {
      * What this build supports. 2: brokers can be drained. 3: coordinators are assigned. 4: the
      * canary's topic is internal. 5: the image has the settings of the controllers' files and of
      * groups, and users, ACLs and quotas; logs are compacted; there are transactions; topics can
-     * ask for registered schemas. 6: brokers report incomplete replicas.
+     * ask for registered schemas. 6: brokers report incomplete replicas; topics that hold the
+     * cluster's state ignore the default for unclean elections.
      */
     public static final RulesLevels SUPPORTED = new RulesLevels((short) 1, (short) 6);
 
@@ -34,6 +35,9 @@ public record RulesLevels(short min, short max) {
      * topics, and producer ids follow the clock.
      */
     public static final short REPLICA_REPORTS = 6;
+
+    /** The level from which {@link StateTopics} need no override to forbid unclean elections. */
+    public static final short CLEAN_STATE_ELECTIONS = 6;
 
     public boolean include(short level) {
         return level >= min && level <= max;

@@ -114,6 +114,7 @@ public final class AclMessages {
 
     public static DeleteAclsMatchingAcl deleted(Acl acl) {
         return new DeleteAclsMatchingAcl()
+                .setErrorMessage(null)
                 .setResourceType((byte) acl.resource().kind().code())
                 .setPatternType(pattern(acl))
                 .setResourceName(acl.resource().name())

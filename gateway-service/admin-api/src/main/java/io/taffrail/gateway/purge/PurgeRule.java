@@ -4,6 +4,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.reset.ResetTarget;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
 import java.util.Optional;
@@ -20,12 +21,14 @@ public final class PurgeRule {
      * @param cleanupPolicy the words of the topic's setting
      */
     public static Optional<Rejected> refusal(TopicImage topic, List<String> cleanupPolicy) {
-        if (topic.internal()) {
+        if (topic.internal() || StateTopics.contains(topic.name())) {
             return Optional.of(
                     new Rejected(
                             Rejection.INVALID_TOPIC_EXCEPTION,
-                            "records of %s cannot be deleted: the cluster itself needs them"
-                                    .formatted(topic.name())));
+                            StateTopics.deletionObjection(topic.name())
+                                    .orElse(
+                                            "records of internal topic %s cannot be deleted: lower its retention.ms instead"
+                                                    .formatted(topic.name()))));
         }
         boolean isOnlyCompacted =
                 cleanupPolicy.contains("compact") && !cleanupPolicy.contains("delete");

@@ -59,6 +59,10 @@ class PurgeRuleTest {
         assertThat(PurgeRule.refusal(orders, List.of("compact")))
                 .hasValueSatisfying(refusal ->
                         assertThat(refusal.reason()).isEqualTo(Rejection.POLICY_VIOLATION));
+        var schemas = new TopicImage(new UUID(0, 3), "_schemas", false, List.of());
+        assertThat(PurgeRule.refusal(schemas, List.of("delete")))
+                .hasValueSatisfying(
+                        refusal -> assertThat(refusal.message()).contains("delete the subjects"));
         assertThat(PurgeRule.refusal(internal, List.of("delete")))
                 .hasValueSatisfying(refusal ->
                         assertThat(refusal.reason()).isEqualTo(Rejection.INVALID_TOPIC_EXCEPTION));

@@ -32,6 +32,7 @@ record ClusterViewBuilder(
         NodeStateTimes states,
         QuorumAnswer quorum,
         @Nullable GroupSnapshot groups,
+        List<Finding> transactions,
         long nowMs) {
 
     /** The facts and the problems that follow from them. */
@@ -102,7 +103,9 @@ record ClusterViewBuilder(
         return new Diagnosis(
                 facts,
                 HealthReport.findings(
-                        facts, groups == null ? List.of() : groups.groups().values()));
+                        facts,
+                        groups == null ? List.of() : groups.groups().values(),
+                        transactions));
     }
 
     private Counts counts() {

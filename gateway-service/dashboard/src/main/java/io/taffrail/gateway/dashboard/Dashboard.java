@@ -14,11 +14,13 @@ import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.ClusterOperations;
 import io.taffrail.gateway.link.GroupDirectory;
 import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionDirectory;
 import io.taffrail.kernel.Release;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.wire.HistoryLine;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +65,8 @@ public final class Dashboard {
     private final TopicLookup topics;
     private final GroupLookup groupLookup;
     private final TransactionLookup transactions;
+    private final HangingTransactions hanging;
+    private final int partitionsMax;
     private final OpenListeners.Bound listensOn;
     private final SeriesBook book = new SeriesBook();
     private final SeriesRecorder recorder = new SeriesRecorder(book);
@@ -106,6 +111,8 @@ public final class Dashboard {
         this.transactions =
                 new TransactionLookup(
                         sources.transactions(), sources.reader(), partitionsMax, clock);
+        this.hanging = new HangingTransactions(sources.transactions(), clock);
+        this.partitionsMax = partitionsMax;
         this.topics = new TopicLookup(sources.reader(), sources.brokers(), brokers, partitionsMax);
     }
 
@@ -225,14 +232,47 @@ public final class Dashboard {
                 history.lines(HistoryQuery.newest(OVERVIEW_EVENTS))
                         .handle((answer, _) -> eventsOf(answer))
                         .completeOnTimeout(lastEvents, CONTROLLER_MS_MAX, TimeUnit.MILLISECONDS);
+        CompletableFuture<@Nullable GroupSnapshot> searched =
+                newestGroups()
+                        .thenCompose(snapshot ->
+                                hanging.refresh(() -> partitionsInUse(snapshot))
+                                        .thenApply(_ -> snapshot));
         return quorum.newest()
-                .thenCombine(newestGroups(), (seen, snapshot) -> views(seen, snapshot))
+                .thenCombine(searched, (seen, snapshot) -> views(seen, snapshot))
                 .thenCombine(
                         events,
                         (views, newest) ->
                                 Answer.of(
                                         views.overview(
                                                 Release.VERSION, newest, problemTimes, listensOn)));
+    }
+
+    /**
+     * Where a transaction can hang and matter. A query for any other partition would open its log.
+     */
+    private Collection<TopicPartition> partitionsInUse(@Nullable GroupSnapshot snapshot) {
+        MetadataImage image = metadata.image();
+        if (image.topic(CoordinatedTopics.TRANSACTION_STATE) == null) {
+            return List.of();
+        }
+        Stream<TopicPartition> consumed =
+                snapshot == null
+                        ? Stream.empty()
+                        : snapshot.groups().values().stream()
+                                .flatMap(group -> group.lags().stream())
+                                .map(lag -> lag.partition());
+        Stream<TopicPartition> written =
+                brokers.topics().entrySet().stream()
+                        .filter(each ->
+                                each.getValue().recordsIn() > 0
+                                        && !CoordinatedTopics.contains(each.getKey()))
+                        .flatMap(each -> Stream.ofNullable(image.topic(each.getKey())))
+                        .flatMap(topic ->
+                                topic.partitions().stream()
+                                        .map(each ->
+                                                new TopicPartition(
+                                                        topic.name(), each.partition())));
+        return Stream.concat(consumed, written).distinct().limit(partitionsMax).toList();
     }
 
     /** The last known events while no controller answers. */
@@ -279,7 +319,8 @@ public final class Dashboard {
     }
 
     private ClusterViewBuilder views(QuorumAnswer seen, @Nullable GroupSnapshot snapshot) {
-        return new ClusterViewBuilder(tally(), brokers, states, seen, snapshot, clock.nowMs());
+        return new ClusterViewBuilder(
+                tally(), brokers, states, seen, snapshot, hanging.last(), clock.nowMs());
     }
 
     private TopicViewBuilder topicViews(ImageTally now, @Nullable GroupSnapshot snapshot) {

@@ -24,6 +24,7 @@ record Finding(Harm harm, String key, String brief, Problem problem) {
         DISK_ALMOST_FULL("warn"),
         CONTROLLER_DOWN("warn"),
         REPLICAS_BEHIND("warn"),
+        TRANSACTION_HANGS("warn"),
         NOT_COMPACTED("warn"),
         STRAY_LOGS("warn"),
         GROUP_REBALANCES("warn"),

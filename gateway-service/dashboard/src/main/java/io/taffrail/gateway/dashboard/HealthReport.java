@@ -22,8 +22,10 @@ final class HealthReport {
     private HealthReport() {}
 
     /** All problems, the most harmful first. */
-    static List<Finding> findings(Facts facts, Collection<GroupEntry> groups) {
-        return Stream.concat(ClusterFindings.of(facts).stream(), GroupFindings.of(groups).stream())
+    static List<Finding> findings(
+            Facts facts, Collection<GroupEntry> groups, List<Finding> transactions) {
+        return Stream.of(ClusterFindings.of(facts), GroupFindings.of(groups), transactions)
+                .flatMap(List::stream)
                 .sorted(
                         Comparator.comparing(Finding::harm)
                                 .thenComparing(finding -> finding.problem().what()))

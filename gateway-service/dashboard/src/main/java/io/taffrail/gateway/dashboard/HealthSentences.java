@@ -128,7 +128,8 @@ final class HealthSentences {
             boolean isBad = finding.harm().level.equals("bad");
             if (isBad) {
                 bad.add(finding.brief());
-            } else if (finding.harm() == Finding.Harm.STRAY_LOGS) {
+            } else if (finding.harm() == Finding.Harm.STRAY_LOGS
+                    || finding.harm() == Finding.Harm.TRANSACTION_HANGS) {
                 warn.add(finding.brief());
             } else if (!finding.needsAttention()) {
                 idle++;

@@ -124,7 +124,9 @@ class HealthReportTest {
     }
 
     private static List<Problem> problems(Facts facts) {
-        return HealthReport.findings(facts, List.of()).stream().map(Finding::problem).toList();
+        return HealthReport.findings(facts, List.of(), List.of()).stream()
+                .map(Finding::problem)
+                .toList();
     }
 
     /** One topic with a partition on three brokers, of which two must be in sync. */

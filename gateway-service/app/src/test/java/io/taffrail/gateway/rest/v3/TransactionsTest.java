@@ -13,8 +13,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -132,6 +134,34 @@ class TransactionsTest {
                 .isEqualTo(List.of("0", "2"));
         assertThat((List<?>) read("/ui/v1/transactions", ofTopic + ".partitions[0].records"))
                 .isEqualTo(List.of("4", "4"));
+    }
+
+    @Test
+    void theHealthReportNamesAHangingTransactionUntilItIsAborted() throws Exception {
+        gateway.cluster().addTopic("__transaction_state", 1);
+        TopicPartition partition = open("ledger", 41);
+        write(partition, 42);
+        gateway.groups().commit("auditors", "", -1, Map.of(partition, 0L));
+
+        // Another test may have left one, and only the oldest is named.
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(20))
+                .untilAsserted(() ->
+                        assertThat(health())
+                                .contains("hangs in", "taffrail transaction list --topic")
+                                .doesNotContain("producer 41"));
+        assertThat((String) read("/ui/v1/overview", "$.health.level")).isNotEqualTo("ok");
+
+        ask("DELETE", CLUSTER + "/topics/ledger/partitions/0/transactions/42");
+        ask("DELETE", CLUSTER + "/topics/shown/partitions/0/transactions/32");
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(20))
+                .untilAsserted(() -> assertThat(health()).doesNotContain("hangs"));
+    }
+
+    private static String health() throws Exception {
+        List<String> sentences = read("/ui/v1/overview", "$.health.sentences");
+        return String.join("; ", sentences);
     }
 
     @ParameterizedTest

@@ -8,7 +8,9 @@ import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 import io.taffrail.gateway.coordinator.group.consumer.Heartbeat;
 import io.taffrail.gateway.coordinator.group.consumer.HeartbeatAnswer;
 import io.taffrail.gateway.coordinator.group.machine.GroupMachine;
+import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Announce;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
+import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.CommitInTransaction;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
 import io.taffrail.gateway.link.TopicPartition;
@@ -74,6 +76,22 @@ class LateCommitTest {
         assertThat(commit("m2", 2, 1).refusal()).isEqualTo(Rejection.STALE_MEMBER_EPOCH);
     }
 
+    @Test
+    void aTransactionCommitsLateOnlyIfTheMemberStillHasEveryPartition() {
+        assertThat(commitInTransaction("m1", 2, 0).value().refusals()).containsOnlyNulls();
+        assertThat(commitInTransaction("m1", 2, 0, 1).refusal())
+                .isEqualTo(Rejection.ILLEGAL_GENERATION);
+        assertThat(commitInTransaction("m2", 2, 1).refusal())
+                .isEqualTo(Rejection.ILLEGAL_GENERATION);
+    }
+
+    private Asked<Results> commitInTransaction(String memberId, int epoch, int... partitions) {
+        long announcement = shard.ask(new Announce("g", 9)).value().number();
+        return shard.ask(
+                new CommitInTransaction(
+                        commitOf(memberId, epoch, partitions), 9, (short) 0, announcement));
+    }
+
     private HeartbeatAnswer heartbeat(String memberId, int epoch, @Nullable PartitionSet owned) {
         return shard.ask(
                         new Heartbeat(
@@ -94,11 +112,14 @@ class LateCommitTest {
     }
 
     private Asked<Results> commit(String memberId, int epoch, int... partitions) {
+        return shard.ask(commitOf(memberId, epoch, partitions));
+    }
+
+    private static Commit commitOf(String memberId, int epoch, int... partitions) {
         List<Offset> offsets =
                 Arrays.stream(partitions)
                         .mapToObj(p -> new Offset(new TopicPartition("a", p), A, 7, -1, ""))
                         .toList();
-        return shard.ask(
-                new Commit("g", memberId, null, epoch, -1, Rejection.GROUP_ID_NOT_FOUND, offsets));
+        return new Commit("g", memberId, null, epoch, -1, Rejection.GROUP_ID_NOT_FOUND, offsets);
     }
 }

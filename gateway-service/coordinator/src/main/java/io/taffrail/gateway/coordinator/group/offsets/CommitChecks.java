@@ -10,6 +10,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,20 @@ final class CommitChecks {
                                 + " has no member "
                                 + commit.memberId()
                                 + ": join it");
+    }
+
+    /** Whether the member has owned the partition since the epoch that it sent (KIP-1251). */
+    boolean isHeld(Commit commit, Offset offset) {
+        Group group = groups.find(commit.groupId());
+        Membership membership = group == null ? null : group.membership();
+        UUID topicId = offset.topicId();
+        return membership != null
+                && topicId != null
+                && membership.hasHeldSince(
+                        commit.memberId(),
+                        commit.generation(),
+                        topicId,
+                        offset.partition().partition());
     }
 
     @Nullable Rejected judgeMetadata(Offset offset) {

@@ -25,7 +25,6 @@ import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +67,8 @@ public final class GroupOffsets {
     private void commit(Commit commit, Reply<Results> reply, Turn<GroupEntry> turn) {
         Rejected refusal = checks.judge(commit, false);
         boolean isAnyGood =
-                refusal == null || commit.offsets().stream().anyMatch(o -> isHeld(commit, o));
+                refusal == null
+                        || commit.offsets().stream().anyMatch(o -> checks.isHeld(commit, o));
         if (refusal != null && !isAnyGood) {
             turn.refuse(reply, refusal);
             return;
@@ -77,7 +77,7 @@ public final class GroupOffsets {
         List<@Nullable Rejected> results = new ArrayList<>(commit.offsets().size());
         for (Offset offset : commit.offsets()) {
             Rejected objection =
-                    refusal != null && !isHeld(commit, offset)
+                    refusal != null && !checks.isHeld(commit, offset)
                             ? refusal
                             : checks.judgeMetadata(offset);
             results.add(objection);
@@ -96,19 +96,6 @@ public final class GroupOffsets {
             membership.onCommit(commit.memberId(), turn);
         }
         turn.grant(reply, new Results(results));
-    }
-
-    private boolean isHeld(Commit commit, Offset offset) {
-        Group group = groups.find(commit.groupId());
-        Membership membership = group == null ? null : group.membership();
-        UUID topicId = offset.topicId();
-        return membership != null
-                && topicId != null
-                && membership.hasHeldSince(
-                        commit.memberId(),
-                        commit.generation(),
-                        topicId,
-                        offset.partition().partition());
     }
 
     private void fetch(Fetch fetch, Reply<List<Found>> reply, Turn<GroupEntry> turn) {

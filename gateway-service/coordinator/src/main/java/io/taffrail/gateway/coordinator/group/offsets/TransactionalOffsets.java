@@ -21,8 +21,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Offsets that are committed by transactions (KIP-447, KIP-890): they wait under a key of their own
- * for the end of the transaction.
+ * Offsets that are committed by transactions (KIP-447, KIP-890, KIP-1251): they wait under a key of
+ * their own for the end of the transaction.
  *
  * <p>Whether the shard belongs to the transaction, its coordinator says, which takes a while. So a
  * commit is announced before that is asked, and is refused when an end of the producer's
@@ -61,7 +61,10 @@ final class TransactionalOffsets {
             return;
         }
         Rejected refusal = checks.judge(request.commit(), true);
-        if (refusal != null) {
+        // As in Kafka, one partition that has moved fails the whole request.
+        if (refusal != null
+                && !request.commit().offsets().stream()
+                        .allMatch(offset -> checks.isHeld(request.commit(), offset))) {
             turn.refuse(reply, refusal);
             return;
         }

@@ -1,0 +1,121 @@
+package io.taffrail.kernel.config;
+
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.CoordinatedTopics;
+import io.taffrail.kernel.metadata.IdempotencyTopic;
+import io.taffrail.kernel.metadata.StateTopics;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the settings of the {@link StateTopics} must be. {@link EffectiveConfigs} skips any value
+ * that violates a requirement, whether it is a cluster default or an override that an earlier
+ * release accepted.
+ */
+public final class StateTopicConfigs {
+
+    enum Kind {
+        EXACTLY,
+        AT_LEAST,
+        /** The topic may override the value, but cluster defaults do not apply. */
+        UNLESS_OVERRIDDEN
+    }
+
+    /**
+     * @param harm what another value would cause
+     */
+    record Requirement(Kind kind, String value, String harm) {
+
+        boolean allows(String candidate, ConfigSource source) {
+            return switch (kind) {
+                case EXACTLY -> candidate.strip().equalsIgnoreCase(value);
+                case AT_LEAST -> Long.parseLong(candidate.strip()) >= Long.parseLong(value);
+                case UNLESS_OVERRIDDEN -> source == ConfigSource.TOPIC_OVERRIDE;
+            };
+        }
+    }
+
+    private static final String LOSES_STATE = "state could be lost";
+    private static final String REJECTS_WRITES = "the cluster's own writes could be rejected";
+
+    private static final Map<String, Requirement> COMPACTED =
+            requirements(
+                    Map.of(
+                            TopicConfigs.CLEANUP_POLICY,
+                            new Requirement(Kind.EXACTLY, "compact", LOSES_STATE),
+                            TopicConfigs.DELETE_RETENTION_MS,
+                            atLeastDefault(
+                                    TopicConfigs.DELETE_RETENTION_MS,
+                                    "a gateway that loads the topic could miss a deletion")));
+
+    private static final Map<String, Requirement> KEYS =
+            requirements(
+                    Map.of(
+                            TopicConfigs.CLEANUP_POLICY,
+                            new Requirement(Kind.EXACTLY, "delete", "keys would not expire"),
+                            TopicConfigs.RETENTION_BYTES,
+                            new Requirement(Kind.EXACTLY, "-1", "keys could expire early"),
+                            TopicConfigs.RETENTION_MS,
+                            new Requirement(
+                                    Kind.UNLESS_OVERRIDDEN,
+                                    Long.toString(IdempotencyTopic.RETENTION_MS),
+                                    "keys could expire early")));
+
+    private StateTopicConfigs() {}
+
+    private static Map<String, Requirement> requirements(Map<String, Requirement> specific) {
+        var all = new HashMap<>(specific);
+        var noLimit = new Requirement(Kind.EXACTLY, Long.toString(Long.MAX_VALUE), REJECTS_WRITES);
+        var noValidation = new Requirement(Kind.EXACTLY, "false", REJECTS_WRITES);
+        all.put(
+                TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE,
+                new Requirement(Kind.EXACTLY, "false", LOSES_STATE));
+        all.put(
+                TopicConfigs.MAX_MESSAGE_BYTES,
+                atLeastDefault(TopicConfigs.MAX_MESSAGE_BYTES, REJECTS_WRITES));
+        all.put(TopicConfigs.MESSAGE_TIMESTAMP_BEFORE_MAX_MS, noLimit);
+        all.put(TopicConfigs.MESSAGE_TIMESTAMP_AFTER_MAX_MS, noLimit);
+        all.put(SchemaConfigs.KEY_VALIDATION, noValidation);
+        all.put(SchemaConfigs.VALUE_VALIDATION, noValidation);
+        return Map.copyOf(all);
+    }
+
+    private static Requirement atLeastDefault(String name, String harm) {
+        return new Requirement(Kind.AT_LEAST, TopicConfigs.key(name).defaultValue(), harm);
+    }
+
+    static @Nullable Requirement requirement(String topic, String name) {
+        return switch (topic) {
+            case CoordinatedTopics.CONSUMER_OFFSETS,
+                    CoordinatedTopics.TRANSACTION_STATE,
+                    StateTopics.SCHEMAS ->
+                    COMPACTED.get(name);
+            case IdempotencyTopic.NAME -> KEYS.get(name);
+            default -> null;
+        };
+    }
+
+    /** Why the topic cannot have this override. A malformed value is left to its own check. */
+    public static Optional<Rejected> objection(String topic, String name, String value) {
+        Requirement required = requirement(topic, name);
+        if (required == null
+                || TopicConfigs.key(name).refusal(value).isPresent()
+                || required.allows(value, ConfigSource.TOPIC_OVERRIDE)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Rejected(
+                        Rejection.INVALID_CONFIG,
+                        "internal topic %s cannot have %s=%s, because %s: use %s%s"
+                                .formatted(
+                                        topic,
+                                        name,
+                                        value,
+                                        required.harm(),
+                                        required.kind() == Kind.AT_LEAST ? "at least " : "",
+                                        required.value())));
+    }
+}

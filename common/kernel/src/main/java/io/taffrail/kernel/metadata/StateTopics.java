@@ -1,0 +1,56 @@
+package io.taffrail.kernel.metadata;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The internal topics that hold state which the cluster cannot rebuild. They are identified by
+ * name: {@code _schemas} has no internal flag, because MirrorMaker must copy it. The canary's topic
+ * holds no state.
+ */
+public final class StateTopics {
+
+    /** Named as in Confluent's registry, so that either registry can take over the other's. */
+    public static final String SCHEMAS = "_schemas";
+
+    /**
+     * @param remedy how to remove entries without damaging the rest
+     */
+    private record Content(String what, String remedy) {}
+
+    private static final Map<String, Content> CONTENTS =
+            Map.of(
+                    CoordinatedTopics.CONSUMER_OFFSETS,
+                    new Content("consumer groups and their offsets", "delete the groups instead"),
+                    CoordinatedTopics.TRANSACTION_STATE,
+                    new Content(
+                            "the state of transactions",
+                            "abort a transaction instead, or let its id expire (transactional.id.expiration.ms)"),
+                    IdempotencyTopic.NAME,
+                    new Content(
+                            "the idempotency keys of HTTP requests",
+                            "lower its retention.ms instead"),
+                    SCHEMAS,
+                    new Content(
+                            "the schemas that stored records refer to by id",
+                            "delete the subjects instead"));
+
+    private StateTopics() {}
+
+    public static Set<String> names() {
+        return CONTENTS.keySet();
+    }
+
+    public static boolean contains(String topic) {
+        return CONTENTS.containsKey(topic);
+    }
+
+    /** Why the topic cannot be deleted or purged, with the remedy; empty for any other topic. */
+    public static Optional<String> deletionObjection(String topic) {
+        return Optional.ofNullable(CONTENTS.get(topic))
+                .map(content ->
+                        "internal topic %s holds %s and cannot be deleted or purged: %s"
+                                .formatted(topic, content.what(), content.remedy()));
+    }
+}

@@ -1,0 +1,137 @@
+package io.taffrail.controller.decide;
+
+import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.ControllerCommand;
+import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
+import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
+import io.taffrail.controller.command.ControllerCommand.CreatePartitions;
+import io.taffrail.controller.command.ControllerCommand.CreateTopic;
+import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.StateTopicConfigs;
+import io.taffrail.kernel.config.TopicConfigs;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.StateTopics;
+import io.taffrail.kernel.metadata.TopicImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Protects the {@link StateTopics} at every level of the rules. Commands are rejected before they
+ * are logged, and overrides are added by ordinary commands, so controllers of an earlier release
+ * apply the log with the same result.
+ */
+public final class StateTopicRules {
+
+    private static final int IN_SYNC_MIN = 2;
+
+    private StateTopicRules() {}
+
+    /** Why the command must not be logged. */
+    static Optional<Refused> objection(MetadataImage image, ControllerCommand command) {
+        return switch (command) {
+            case DeleteTopic delete ->
+                    Optional.ofNullable(image.topic(delete.topicId()))
+                            .flatMap(topic -> StateTopics.deletionObjection(topic.name()))
+                            .map(why ->
+                                    Refused.because(Rejection.INVALID_TOPIC_EXCEPTION, "%s", why));
+            case CreatePartitions grow when StateTopics.contains(grow.topic()) ->
+                    Optional.of(
+                            Refused.because(
+                                    Rejection.INVALID_TOPIC_EXCEPTION,
+                                    "internal topic %s cannot grow to %d partitions, because existing entries would no longer be found: reassign its partitions to spread the load",
+                                    grow.topic(),
+                                    grow.total()));
+            case CreateTopic create -> objection(create);
+            case AlterConfigs alter when alter.resource().type() == ConfigResource.Type.TOPIC ->
+                    alter.edits().stream()
+                            .flatMap(edit -> objection(alter.resource().name(), edit).stream())
+                            .findFirst();
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<Refused> objection(CreateTopic create) {
+        int partitions = Math.max(create.partitions(), create.assignment().size());
+        if (create.name().equals(StateTopics.SCHEMAS) && partitions > 1) {
+            return Optional.of(
+                    Refused.because(
+                            Rejection.INVALID_PARTITIONS,
+                            "internal topic %s cannot have %d partitions, because the registry reads only the first: create it with 1",
+                            create.name(),
+                            partitions));
+        }
+        return create.configs().entrySet().stream()
+                .flatMap(each ->
+                        StateTopicConfigs.objection(create.name(), each.getKey(), each.getValue())
+                                .stream())
+                .map(Refused::new)
+                .findFirst();
+    }
+
+    private static Optional<Refused> objection(String topic, ConfigEdit edit) {
+        String value = edit.value();
+        if (value == null || !StateTopics.contains(topic)) {
+            return Optional.empty();
+        }
+        return switch (edit.operation()) {
+            case SET -> StateTopicConfigs.objection(topic, edit.key(), value).map(Refused::new);
+            case DELETE -> Optional.empty();
+            case APPEND, SUBTRACT ->
+                    edit.key().equals(TopicConfigs.CLEANUP_POLICY)
+                            ? Optional.of(
+                                    Refused.because(
+                                            Rejection.INVALID_CONFIG,
+                                            "'%s' cannot be added to or removed from cleanup.policy of internal topic %s: leave the policy unchanged",
+                                            value,
+                                            topic))
+                            : Optional.empty();
+        };
+    }
+
+    /** The commands that add missing overrides for the two settings that elections depend on. */
+    public static List<AlterConfigs> missingOverrides(MetadataImage image) {
+        var commands = new ArrayList<AlterConfigs>();
+        for (String name : StateTopics.names()) {
+            TopicImage topic = image.topic(name);
+            List<ConfigEdit> edits = topic == null ? List.of() : missingOverrides(image, topic);
+            if (!edits.isEmpty()) {
+                commands.add(new AlterConfigs(ConfigResource.topic(name), edits, false));
+            }
+        }
+        return commands;
+    }
+
+    private static List<ConfigEdit> missingOverrides(MetadataImage image, TopicImage topic) {
+        Map<String, String> own = image.configs(ConfigResource.topic(topic.name()));
+        var edits = new ArrayList<ConfigEdit>();
+        if (image.featureLevel(FeatureRules.RULES) < RulesLevels.CLEAN_STATE_ELECTIONS
+                && !"false".equals(own.get(TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE))) {
+            edits.add(set(TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE, "false"));
+        }
+        if (!own.containsKey(TopicConfigs.MIN_INSYNC_REPLICAS)) {
+            int replicas = topic.partitions().getFirst().targetReplicas().size();
+            int inherited =
+                    EffectiveConfigs.ofCluster(image)
+                            .topicInt(topic.name(), TopicConfigs.MIN_INSYNC_REPLICAS);
+            int minimum = Math.max(IN_SYNC_MIN, Math.min(inherited, replicas - 1));
+            // The new minimum must tolerate one failure, and must not block writes now.
+            if (topic.partitions().stream()
+                    .allMatch(each ->
+                            each.targetReplicas().size() > minimum
+                                    && each.isr().size() >= minimum)) {
+                edits.add(set(TopicConfigs.MIN_INSYNC_REPLICAS, Integer.toString(minimum)));
+            }
+        }
+        return edits;
+    }
+
+    private static ConfigEdit set(String name, String value) {
+        return new ConfigEdit(name, ConfigEdit.Operation.SET, value);
+    }
+}

@@ -1,0 +1,127 @@
+package io.taffrail.gateway.dashboard;
+
+import io.taffrail.gateway.dashboard.Finding.Harm;
+import io.taffrail.gateway.dashboard.Finding.Page;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.link.TransactionDirectory;
+import io.taffrail.gateway.link.TransactionDirectory.Listed;
+import io.taffrail.gateway.link.TransactionDirectory.Open;
+import io.taffrail.gateway.link.TransactionDirectory.Wanted;
+import io.taffrail.kernel.runtime.Clock;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds transactions that are open in a partition and unknown to every coordinator (KIP-664), for
+ * the health report. The leaders are queried before and after the coordinators, so that a
+ * transaction that begins or ends in between is not reported.
+ */
+final class HangingTransactions {
+
+    private static final long AGE_MS_MAX = 5_000;
+
+    private record Candidate(TopicPartition partition, Open open) {}
+
+    private final TransactionDirectory directory;
+    private final Clock clock;
+    private volatile List<Finding> last = List.of();
+    private @Nullable CompletableFuture<?> search;
+    private long searchedMs;
+
+    HangingTransactions(TransactionDirectory directory, Clock clock) {
+        this.directory = directory;
+        this.clock = clock;
+    }
+
+    /** The result of the last search that the coordinators responded to. */
+    List<Finding> last() {
+        return last;
+    }
+
+    /** Completes when {@link #last} is recent, or after a short wait for a slow node. */
+    synchronized CompletableFuture<?> refresh(Supplier<Collection<TopicPartition>> partitions) {
+        long nowMs = clock.nowMs();
+        if (search == null || (search.isDone() && nowMs - searchedMs > AGE_MS_MAX)) {
+            searchedMs = nowMs;
+            search = idleIn(partitions.get()).thenCompose(this::confirm);
+        }
+        return search.handle((_, _) -> true)
+                .completeOnTimeout(false, Dashboard.CONTROLLER_MS_MAX, TimeUnit.MILLISECONDS);
+    }
+
+    private CompletableFuture<Set<Candidate>> idleIn(Collection<TopicPartition> partitions) {
+        long idleSinceMs = clock.nowMs() - TransactionViewBuilder.HANGS_AFTER_MS;
+        return directory
+                .openIn(partitions)
+                .thenApply(answers -> {
+                    Set<Candidate> idle = new HashSet<>();
+                    answers.forEach((partition, answer) -> {
+                        if (answer instanceof Answer.Given<List<Open>>(var all)) {
+                            all.stream()
+                                    .filter(open -> open.lastMs() <= idleSinceMs)
+                                    .forEach(open -> idle.add(new Candidate(partition, open)));
+                        }
+                    });
+                    return idle;
+                });
+    }
+
+    private CompletableFuture<Void> confirm(Set<Candidate> idle) {
+        if (idle.isEmpty()) {
+            last = List.of();
+            return CompletableFuture.completedFuture(null);
+        }
+        return directory
+                .list(Wanted.openOf(idle.stream().map(each -> each.open().producerId()).toList()))
+                .thenCompose(answer -> {
+                    if (!(answer instanceof Answer.Given<List<Listed>>(var listed))) {
+                        return CompletableFuture.completedFuture(null);
+                    }
+                    Set<Long> known = new HashSet<>();
+                    listed.forEach(each -> known.add(each.producerId()));
+                    idle.removeIf(each -> known.contains(each.open().producerId()));
+                    return idleIn(idle.stream().map(Candidate::partition).distinct().toList())
+                            .thenAccept(still -> {
+                                still.retainAll(idle);
+                                last = findings(still);
+                            });
+                });
+    }
+
+    /** One finding, which names the oldest. */
+    private static List<Finding> findings(Set<Candidate> hanging) {
+        return hanging.stream()
+                .min(Comparator.comparingLong(each -> each.open().lastMs()))
+                .map(oldest -> List.of(finding(oldest, hanging.size() - 1)))
+                .orElse(List.of());
+    }
+
+    private static Finding finding(Candidate oldest, int others) {
+        TopicPartition partition = oldest.partition();
+        String where =
+                "transaction of producer %d hangs in %s at offset %d%s"
+                        .formatted(
+                                oldest.open().producerId(),
+                                partition,
+                                oldest.open().startOffset(),
+                                others == 0 ? "" : " (and " + others + " more)");
+        String command = "taffrail transaction list --topic " + partition.topic();
+        return Finding.of(
+                Harm.TRANSACTION_HANGS,
+                "transactions/hanging",
+                "a " + where + ": run `" + command + "`",
+                "A " + where,
+                oldest.open().lastMs(),
+                "No coordinator will end it. read_committed consumers and compaction stop at that offset.",
+                "Run \"" + command + "\", then abort it with \"taffrail transaction abort\".",
+                Page.of("topic", partition.topic()));
+    }
+}
