@@ -2,24 +2,31 @@ import { describe, expect, it } from "vitest";
 import { asCurl } from "../src/api/admin";
 import { deleteKey, tablePath, writeKey } from "../src/api/table";
 import { utf8 } from "../src/decode/bytes";
-import { addressOf, editable, lastOfEach } from "../src/pages/topic/tableKeys";
+import { addressOf, addressOfNew, editable, lastOfEach } from "../src/pages/topic/tableKeys";
 import { stored } from "./stored";
 
 describe("a key of a compacted topic", () => {
-  it("stands in a path as text, and as base64 where the text would mean another key", () => {
-    expect(addressOf(utf8("a/b"))).toEqual({ segment: "a/b", isBase64: false });
-    expect(addressOf(utf8("42"))).toEqual({ segment: "NDI", isBase64: true });
-    expect(addressOf(utf8(".."))).toEqual({ segment: "Li4", isBase64: true });
-    expect(addressOf(new Uint8Array([255, 254, 253]))).toEqual({ segment: "__79", isBase64: true });
+  it("is in a path as text, with a format where the text would mean another key", () => {
+    expect(addressOf(utf8("a/b"))).toEqual({ segment: "a/b" });
+    expect(addressOf(utf8("42"))).toEqual({ segment: "42", format: "string" });
+    expect(addressOf(new Uint8Array([0, 0, 0, 42]))).toEqual({ segment: "AAAAKg", format: "base64" });
+    expect(addressOf(utf8(".."))).toEqual({ segment: "Li4", format: "base64" });
+    expect(addressOf(new Uint8Array([255, 254, 253]))).toEqual({ segment: "__79", format: "base64" });
     expect(addressOf(new Uint8Array())).toBeNull();
   });
 
   it("is written only while its record is the one that was read", () => {
     const record = stored({ partition: 2, offset: 7 });
-    const key = { segment: "a b", isBase64: false };
-    expect(asCurl(writeKey("t", key, "it's", record), "http://h")).toBe(`curl -X PUT -H 'If-Match: "2-7"' --data-binary 'it'\\''s' http://h/topics/t/table/a%20b`);
-    expect(asCurl(writeKey("t", key, "1", null), "http://h")).toBe("curl -X PUT -H 'If-None-Match: *' --data-binary 1 http://h/topics/t/table/a%20b");
-    expect(asCurl(deleteKey("t", key, record), "http://h")).toBe(`curl -X DELETE -H 'If-Match: "2-7"' http://h/topics/t/table/a%20b`);
+    const topic = { name: "t", id: "a1" };
+    const key = { segment: "a b" };
+    expect(asCurl(writeKey(topic, key, "it's", record), "http://h")).toBe(`curl -X PUT -H 'If-Match: "2-7-a1"' --data-binary 'it'\\''s' http://h/topics/t/table/a%20b`);
+    expect(asCurl(writeKey(topic, key, "1", null), "http://h")).toBe("curl -X PUT -H 'If-None-Match: *' --data-binary 1 http://h/topics/t/table/a%20b");
+    expect(asCurl(deleteKey(topic, key, record), "http://h")).toBe(`curl -X DELETE -H 'If-Match: "2-7-a1"' http://h/topics/t/table/a%20b`);
+  });
+
+  it("can be added as a number", () => {
+    expect(addressOfNew("-7", "long")).toEqual({ segment: "-7", format: "long" });
+    expect(addressOfNew("seven", "int")).toBeNull();
   });
 
   it("is listed once, with its last record", () => {

@@ -2,6 +2,9 @@
 import type { Change } from "./admin";
 import { getText } from "./http";
 import { BYTES, parseWithRecords, type RecordPage, type StoredRecord } from "./records";
+import type { Topic } from "./types";
+
+export type TableTopic = Pick<Topic, "name" | "id">;
 
 export interface TableQuery {
   /** How the keys begin. */
@@ -22,23 +25,23 @@ export async function readTable(topic: string, query: TableQuery, signal: AbortS
   return parseWithRecords(await getText(tablePath(topic, query), signal)) as unknown as RecordPage;
 }
 
-/** An address of a key as it stands in the path: text, or Base64 for URLs. */
+/** A key as it is in the path, and the `key_format` that it needs, if any. */
 export interface KeyAddress {
   segment: string;
-  isBase64: boolean;
+  format?: "string" | "int" | "long" | "base64";
 }
 
-const pathOf = (topic: string, { segment, isBase64 }: KeyAddress) => `/topics/${encodeURIComponent(topic)}/table/${encodeURIComponent(segment)}${isBase64 ? "?key_format=base64" : ""}`;
+const pathOf = (topic: string, { segment, format }: KeyAddress) => `/topics/${encodeURIComponent(topic)}/table/${encodeURIComponent(segment)}${format === undefined ? "" : `?key_format=${format}`}`;
 
 /** Only as long as the record is the latest one: what others have written since is not replaced. */
-const whileLatest = ({ partition, offset }: StoredRecord) => ({ "If-Match": `"${partition}-${offset}"` });
+const whileLatest = ({ id }: TableTopic, { partition, offset }: StoredRecord) => ({ "If-Match": `"${partition}-${offset}-${id}"` });
 
 /** @param before the record to replace; null where the key must have none */
-export const writeKey = (topic: string, key: KeyAddress, value: string, before: StoredRecord | null): Change => ({
+export const writeKey = (topic: TableTopic, key: KeyAddress, value: string, before: StoredRecord | null): Change => ({
   method: "PUT",
-  path: pathOf(topic, key),
+  path: pathOf(topic.name, key),
   text: value,
-  headers: before === null ? { "If-None-Match": "*" } : whileLatest(before),
+  headers: before === null ? { "If-None-Match": "*" } : whileLatest(topic, before),
 });
 
-export const deleteKey = (topic: string, key: KeyAddress, before: StoredRecord): Change => ({ method: "DELETE", path: pathOf(topic, key), headers: whileLatest(before) });
+export const deleteKey = (topic: TableTopic, key: KeyAddress, before: StoredRecord): Change => ({ method: "DELETE", path: pathOf(topic.name, key), headers: whileLatest(topic, before) });

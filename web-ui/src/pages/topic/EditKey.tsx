@@ -1,18 +1,17 @@
 import { useState } from "react";
 import { headersOf, type StoredRecord } from "../../api/records";
-import { deleteKey, writeKey } from "../../api/table";
-import { utf8 } from "../../decode/bytes";
+import { deleteKey, type TableTopic, writeKey } from "../../api/table";
 import { preview } from "../../decode/layout";
 import { bytesOf, PLAIN, read } from "../../decode/reading";
 import { Field } from "../../design/Controls";
 import { Confirm } from "../../design/Dialog";
 import { plural } from "../../format/numbers";
-import { addressOf, editable } from "./tableKeys";
+import { addressOf, addressOfNew, editable, type NewKeyFormat } from "./tableKeys";
 
 const VALUE_ROWS = 8;
 
 interface EditKeyProps {
-  topic: string;
+  topic: TableTopic;
   /** Null for a new key. */
   record: StoredRecord | null;
   onClose: () => void;
@@ -25,7 +24,8 @@ export function EditKey({ topic, record, onClose, onDone }: EditKeyProps) {
   const [name, setName] = useState("");
   const [value, setValue] = useState(before ?? "");
   const [isDeleted, setDeleted] = useState(false);
-  const key = addressOf(record === null ? utf8(name) : (bytesOf(record.storedKey ?? record.key) ?? new Uint8Array()));
+  const [format, setFormat] = useState<NewKeyFormat>("string");
+  const key = record === null ? addressOfNew(name, format) : addressOf(bytesOf(record.storedKey ?? record.key) ?? new Uint8Array());
   const headers = record === null ? 0 : headersOf(record).length;
   const isChange = isDeleted || (before !== null && (record === null || value !== before));
   const change = () => {
@@ -34,7 +34,7 @@ export function EditKey({ topic, record, onClose, onDone }: EditKeyProps) {
   };
   return (
     <Confirm
-      title={record === null ? `Add a key to ${topic}` : `Key ${preview(read(record.key, PLAIN.auto))}`}
+      title={record === null ? `Add a key to ${topic.name}` : `Key ${preview(read(record.key, PLAIN.auto))}`}
       open
       onClose={onClose}
       action={isDeleted ? "Delete" : "Write"}
@@ -46,6 +46,15 @@ export function EditKey({ topic, record, onClose, onDone }: EditKeyProps) {
       {record === null && (
         <Field label="Key">
           <input className="mono" value={name} onChange={(event) => setName(event.target.value)} spellCheck={false} />
+        </Field>
+      )}
+      {record === null && (
+        <Field label="Key format">
+          <select value={format} onChange={(event) => setFormat(event.target.value as NewKeyFormat)}>
+            <option value="string">Text</option>
+            <option value="int">Int (4 bytes)</option>
+            <option value="long">Long (8 bytes)</option>
+          </select>
         </Field>
       )}
       {before === null ? (

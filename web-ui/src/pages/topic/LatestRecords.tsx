@@ -71,7 +71,7 @@ export function LatestRecords() {
           {pages.isFetchingNextPage ? "Reading …" : "More"}
         </Button>
       )}
-      {edited !== null && <EditKey topic={topic.name} record={edited === "new" ? null : edited} onClose={() => setEdited(null)} onDone={() => void pages.refetch()} />}
+      {edited !== null && <EditKey topic={topic} record={edited === "new" ? null : edited} onClose={() => setEdited(null)} onDone={() => void pages.refetch()} />}
     </Panel>
   );
 }

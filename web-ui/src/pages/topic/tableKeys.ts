@@ -1,18 +1,27 @@
 // Keys of a compacted topic, as its table shows and addresses them.
 import type { StoredRecord } from "../../api/records";
 import type { KeyAddress } from "../../api/table";
-import { textOf, toBase64 } from "../../decode/bytes";
+import { textOf, toBase64, utf8 } from "../../decode/bytes";
 import { base64Of, bytesOf } from "../../decode/reading";
 
-/** Where a path with this text would mean another key, or a folder. */
-const AMBIGUOUS = /^(-?\d+|\.{1,2})$/;
+/** A path with this text would mean a directory. */
+const DOTS = /^\.{1,2}$/;
+const NUMBER = /^-?\d+$/;
 
 /** Null for a key that no path can have. */
 export function addressOf(bytes: Uint8Array): KeyAddress | null {
   if (bytes.length === 0) return null;
   const text = textOf(bytes);
-  if (text !== null && !AMBIGUOUS.test(text)) return { segment: text, isBase64: false };
-  return { segment: toBase64(bytes).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", ""), isBase64: true };
+  if (text === null || DOTS.test(text) || text.includes("\0")) return { segment: toBase64(bytes).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", ""), format: "base64" };
+  return NUMBER.test(text) ? { segment: text, format: "string" } : { segment: text };
+}
+
+export type NewKeyFormat = "string" | "int" | "long";
+
+/** The address of a typed key; null if it is empty, or no number where the format needs one. */
+export function addressOfNew(typed: string, format: NewKeyFormat): KeyAddress | null {
+  if (format === "string") return addressOf(utf8(typed));
+  return NUMBER.test(typed) ? { segment: typed, format } : null;
 }
 
 /** The text of a value that can be edited; null for other bytes. */

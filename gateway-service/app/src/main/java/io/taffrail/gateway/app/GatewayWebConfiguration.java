@@ -6,6 +6,7 @@ import io.taffrail.gateway.consume.OpenStreams;
 import io.taffrail.gateway.consume.PullConsumers;
 import io.taffrail.gateway.dashboard.Dashboard;
 import io.taffrail.gateway.dashboard.live.LiveFeeds;
+import io.taffrail.gateway.http.UnsupportedHeaders;
 import io.taffrail.gateway.lag.LagRounds;
 import io.taffrail.gateway.lag.LagWatch;
 import io.taffrail.gateway.origin.AllowedOrigins;
@@ -165,6 +166,14 @@ public class GatewayWebConfiguration {
                 "/openapi.json/*",
                 "/ui/v1/session/*");
         registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 1);
+        return registration;
+    }
+
+    /** After authentication, for all paths. */
+    @Bean
+    FilterRegistrationBean<UnsupportedHeaders> unsupportedHeaders() {
+        var registration = new FilterRegistrationBean<>(new UnsupportedHeaders());
+        registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 5);
         return registration;
     }
 

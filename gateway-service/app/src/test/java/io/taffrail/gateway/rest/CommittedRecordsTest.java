@@ -245,7 +245,7 @@ class CommittedRecordsTest {
         end("prices", 2, true);
         var late = put("newer", "If-Match", "\"0-3\"");
         assertThat(late.statusCode()).as(late.body()).isEqualTo(412);
-        assertThat(late.headers().firstValue("ETag")).hasValue("\"0-4\"");
+        assertThat(late.headers().firstValue("ETag").orElseThrow()).startsWith("\"0-4-");
         assertThat(http.get(key).body()).contains("\"value\":\"apple\"");
     }
 

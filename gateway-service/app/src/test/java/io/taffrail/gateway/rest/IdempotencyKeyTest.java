@@ -3,7 +3,9 @@ package io.taffrail.gateway.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
+import io.taffrail.gateway.app.routes.RouteTable;
 import io.taffrail.kernel.fault.Rejection;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,7 +43,10 @@ class IdempotencyKeyTest {
             List<String> all = new ArrayList<>(List.of("Idempotency-Key", key));
             all.addAll(Arrays.asList(headers));
             all.addAll(Arrays.asList(more));
-            return http.post(path.replace("{t}", topic), body, all.toArray(String[]::new));
+            return http.post(
+                    path.replace("{t}", topic),
+                    body.replace("{t}", topic),
+                    all.toArray(String[]::new));
         }
 
         @Override
@@ -107,6 +112,125 @@ class IdempotencyKeyTest {
         assertThat(other.body()).isNotEqualTo(first.body());
         assertThat(gateway.transactions().committed(HttpProbe.partition(topic)))
                 .hasSize(2 * door.records());
+    }
+
+    @ParameterizedTest
+    @MethodSource("doors")
+    void aWriteOfRecordsRejectsConditions(Door door) throws Exception {
+        for (String header : List.of("If-Match", "If-None-Match")) {
+            HttpResponse<String> response = door.post("unconditional", "k", header, "*");
+            assertThat(response.statusCode()).isEqualTo(400);
+            assertThat(response.body()).contains("does not support " + header);
+        }
+        assertThat(gateway.cluster().image().topic("unconditional")).isNull();
+    }
+
+    @Test
+    void everyOtherWriteRejectsAKey() throws Exception {
+        List<String> accepting = new ArrayList<>();
+        for (RouteTable.Route route : RouteTable.all().keySet()) {
+            if (!List.of("GET", "*").contains(route.method())) {
+                String path = route.pattern().replaceAll("\\{\\w+}", "0");
+                var response =
+                        http.send(
+                                route.method(),
+                                path,
+                                BodyPublishers.noBody(),
+                                "Idempotency-Key",
+                                "");
+                assertThat(response.statusCode()).as(route.toString()).isBetween(400, 499);
+                if (!response.body().contains("does not support Idempotency-Key")) {
+                    accepting.add(route.method() + " " + route.pattern());
+                }
+            }
+        }
+        assertThat(accepting)
+                .containsExactlyInAnyOrder(
+                        "POST /topics/{topic}",
+                        "POST /topics/{topic}/partitions/{partition}",
+                        "POST /topics/{topic}/records",
+                        "DELETE /topics/{topic}/records",
+                        "PUT /topics/{topic}/table/{key}",
+                        "DELETE /topics/{topic}/table/{key}",
+                        "POST /transactions",
+                        "POST /v3/clusters/{cluster}/topics/{topic}/records",
+                        "POST /v3/clusters/{cluster}/topics/{topic}/records:batch");
+    }
+
+    @Test
+    void aPartialPutIsRejected() throws Exception {
+        var response =
+                http.send(
+                        "PUT",
+                        "/topics/parts/table/a",
+                        BodyPublishers.ofString("ab"),
+                        "Content-Range",
+                        "bytes 2-3/9");
+
+        assertThat(response.body()).contains("\"status\":400", "Content-Range");
+    }
+
+    @Test
+    void aTombstoneIsWrittenOnce() throws Exception {
+        for (int i = 0; i < 2; i++) {
+            var response =
+                    http.send(
+                            "DELETE",
+                            "/topics/buried/records?key=a",
+                            BodyPublishers.noBody(),
+                            "Idempotency-Key",
+                            "k");
+            assertThat(response.body()).contains("\"offset\":0,");
+        }
+    }
+
+    static Stream<Door> withSchemas() {
+        String[] json = {"Content-Type", "application/json"};
+        return Stream.of(
+                new Door("/topics/{t}/records", "7", 1),
+                new Door("/topics/{t}", "{\"records\":[{\"value\":7}]}", 1, json),
+                new Door("/transactions", "{\"records\":[{\"topic\":\"{t}\",\"value\":7}]}", 1),
+                new Door(CLUSTER + "{t}/records", "{\"value\":{\"data\":7}}", 1, json),
+                new Door(
+                        CLUSTER + "{t}/records:batch",
+                        "{\"entries\":[{\"id\":\"1\",\"value\":{\"data\":7}}]}",
+                        1,
+                        json));
+    }
+
+    @ParameterizedTest
+    @MethodSource("withSchemas")
+    void aRetryIsNotValidatedAgainstANewerSchema(Door door) throws Exception {
+        String topic = "evolved-" + Math.abs(door.toString().hashCode());
+        gateway.cluster().addTopic(topic, 1);
+        gateway.addSchema(topic + "-value", "\"int\"");
+        HttpResponse<String> first = door.post(topic, "k-1");
+        http.send(
+                "PUT",
+                "/config/" + topic + "-value",
+                BodyPublishers.ofString("{\"compatibility\":\"NONE\"}"),
+                "Content-Type",
+                "application/json");
+        gateway.addSchema(topic + "-value", "\"boolean\"");
+
+        HttpResponse<String> again = door.post(topic, "k-1");
+
+        assertThat(again.statusCode()).as(again.body()).isEqualTo(first.statusCode());
+        assertThat(again.body()).contains("\"offset\":0");
+        assertThat(again.headers().firstValue("Idempotency-Replayed")).hasValue("true");
+        assertThat(door.post(topic, "k-2").statusCode()).isEqualTo(422);
+    }
+
+    @Test
+    void parametersOfAKeyAreIgnored() throws Exception {
+        var door = new Door("/topics/{t}/records", "x", 1);
+        door.post("parameters", "k");
+
+        assertThat(
+                        door.post("parameters", "\"k\"; a;b=\"c;d\";e=?1")
+                                .headers()
+                                .firstValue("Idempotency-Replayed"))
+                .hasValue("true");
     }
 
     @Test

@@ -76,7 +76,7 @@ class TableDoorTest {
         var read = http.get("/topics/keys/table/a");
         assertThat(read.body())
                 .contains("\"key\":\"a\",\"value\":{\"n\":1},\"headers\":{\"by\":\"me\"}}");
-        assertThat(tag(read)).isEqualTo("\"0-0\"").isEqualTo(tag(created));
+        assertThat(tag(read)).startsWith("\"0-0-").isEqualTo(tag(created));
         assertThat(http.get("/topics/keys/table/a", "If-None-Match", tag(read)).statusCode())
                 .isEqualTo(304);
         assertThat(http.get("/topics/keys/table/a", "Accept", "application/octet-stream").body())
@@ -191,6 +191,137 @@ class TableDoorTest {
         assertThat(value("bytes/table/AAAAKg?key_format=base64")).isEqualTo("of an int");
         assertThat(put("bytes/table/a%2Fb%20c", "x").statusCode()).isEqualTo(201);
         assertThat(http.get("/topics/bytes/table/a%2Fb%20c").body()).contains("\"key\":\"a/b c\"");
+    }
+
+    @Test
+    void anETagOfADeletedTopicMatchesNothingInItsSuccessor() throws Exception {
+        addTable("reborn", 1);
+        String old = tag(put("reborn/table/row", "old"));
+        gateway.cluster().deleteTopic("reborn").join();
+        addTable("reborn", 1);
+        put("reborn/table/row", "new");
+
+        assertThat(http.get("/topics/reborn/table/row", "If-None-Match", old).statusCode())
+                .isEqualTo(200);
+        assertThat(delete("reborn/table/row", "If-Match", old).statusCode()).isEqualTo(412);
+        assertThat(delete("reborn/table/row", "If-Match", "\"0-0\"").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void ifMatchComparesStronglyAndIfNoneMatchWeakly() throws Exception {
+        addTable("compared", 1);
+        String tag = tag(put("compared/table/row", "1"));
+        String path = "/topics/compared/table/row";
+
+        assertThat(http.get(path, "If-Match", "\"x\", ," + tag).statusCode()).isEqualTo(200);
+        assertThat(http.get(path, "If-Match", "W/" + tag).statusCode()).isEqualTo(412);
+        assertThat(http.get(path, "If-Match", "\"0-9\"", "If-None-Match", tag).statusCode())
+                .isEqualTo(412);
+        assertThat(http.get(path, "If-None-Match", "W/" + tag).statusCode()).isEqualTo(304);
+        assertThat(delete("compared/table/row", "If-Match", "W/" + tag).body())
+                .contains("\"status\":412", "weak tag");
+        assertThat(put("compared/table/row", "2", "If-None-Match", "W/" + tag).statusCode())
+                .isEqualTo(412);
+    }
+
+    @Test
+    void theBareValueHasATagOfItsOwn() throws Exception {
+        addTable("shown", 1);
+        String ofRecord = tag(put("shown/table/row", "1"));
+
+        var bare =
+                http.get(
+                        "/topics/shown/table/row",
+                        "Accept",
+                        "application/octet-stream",
+                        "If-None-Match",
+                        ofRecord);
+
+        assertThat(bare.statusCode()).isEqualTo(200);
+        assertThat(tag(bare)).isNotEqualTo(ofRecord);
+    }
+
+    @Test
+    void aNumberIsNotConfusedWithTheTextThatHasItsBytes() throws Exception {
+        addTable("numbers", 1);
+        int asInt = ByteBuffer.wrap("pear".getBytes(StandardCharsets.UTF_8)).getInt();
+        long asLong = ByteBuffer.wrap("\u00e4pfel 2".getBytes(StandardCharsets.UTF_8)).getLong();
+        put("numbers/table/pear", "fruit");
+        put("numbers/table/%C3%A4pfel%202", "fruits");
+
+        assertThat(http.get("/topics/numbers/table/" + asInt).body())
+                .contains("\"status\":404", "key_format=int");
+        assertThat(delete("numbers/table/" + asLong).statusCode()).isEqualTo(404);
+        assertThat(put("numbers/table/" + asInt, "digits").statusCode()).isEqualTo(201);
+        assertThat(value("numbers/table/pear")).isEqualTo("fruit");
+        assertThat(value("numbers/table/" + asLong + "?key_format=long")).isEqualTo("fruits");
+    }
+
+    @Test
+    void aTextAnIntAndALongAreThreeKeys() throws Exception {
+        addTable("typed", 3);
+        for (String format : List.of("string", "long", "int")) {
+            assertThat(put("typed/table/-7?key_format=" + format, format).statusCode())
+                    .isEqualTo(201);
+        }
+        assertThat(http.get("/topics/typed/table/-7?key_format=int").body())
+                .contains("\"key\":-7,\"value\":\"int\"");
+
+        for (String format : List.of("string", "long")) {
+            assertThat(value("typed/table/-7")).isEqualTo(format);
+            delete("typed/table/-7");
+        }
+        assertThat(value("typed/table/-7")).isEqualTo("int");
+        delete("typed/records?key=-7&key_format=int");
+        assertThat(http.get("/topics/typed/table/-7").statusCode()).isEqualTo(404);
+        assertThat(put("typed/table/3000000000?key_format=int", "x").body()).contains("not an int");
+        assertThat(put("typed/table/1?key_format=short", "x").statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void aRetryWithAnIdempotencyKeyDoesNotUndoALaterWrite() throws Exception {
+        addTable("retried", 2);
+        String[] putKey = {"Idempotency-Key", "put"};
+        String[] deleteKey = {"Idempotency-Key", "delete"};
+        var written = put("retried/table/row", "1", putKey);
+        var deleted = delete("retried/table/row", deleteKey);
+        assertThat(deleted.statusCode()).isEqualTo(200);
+        assertThat(delete("retried/table/row", deleteKey).body()).isEqualTo(deleted.body());
+        put("retried/table/row", "2");
+
+        var again = put("retried/table/row", "1", putKey);
+        assertThat(again.body()).isEqualTo(written.body());
+        assertThat(tag(again)).isEqualTo(tag(written));
+        assertThat(delete("retried/table/row", deleteKey).body()).isEqualTo(deleted.body());
+        assertThat(value("retried/table/row")).isEqualTo("2");
+        assertThat(put("retried/table/row", "3", putKey).statusCode()).isEqualTo(422);
+        assertThat(delete("retried/table/none", "Idempotency-Key", "new").statusCode())
+                .isEqualTo(404);
+        assertThat(
+                        put("retried/table/row", "3", "Idempotency-Key", "both", "If-Match", "*")
+                                .statusCode())
+                .isEqualTo(400);
+    }
+
+    @Test
+    void aPlainPutDoesNotWaitForALongLogToBeRead() throws Exception {
+        addTable("long", 1);
+        var writer = new BatchWriter(Compression.NONE, 4 << 20);
+        for (int i = 0; i <= 100_000; i++) {
+            writer.append(1_000, new byte[] {'k'}, new byte[] {'v'}, List.of());
+        }
+        gateway.cluster()
+                .produce(new TopicPartition("long", 0), writer.build(), Acks.ALL, 1_000)
+                .join();
+        gateway.cluster().holdFetches();
+        try {
+            assertThat(put("long/table/row", "1").statusCode()).isEqualTo(200);
+            assertThat(put("long/table/5?key_format=long", "2").statusCode()).isEqualTo(200);
+        } finally {
+            gateway.cluster().releaseFetches();
+        }
+        assertThat(value("long/table/row")).isEqualTo("1");
+        assertThat(value("long/table/5")).isEqualTo("2");
     }
 
     private static void write(TopicPartition partition, byte[] key, String value, long timeMs) {

@@ -153,6 +153,9 @@ public final class RecordEncoder {
             out.jsonOnOneLine(bytes, from, to);
         } else if (isText) {
             out.string(bytes, from, to);
+        } else if (format.isNumber() && to - from == format.numberBytes()) {
+            ByteBuffer number = ByteBuffer.wrap(bytes);
+            out.number(format == DataFormat.INT ? number.getInt(from) : number.getLong(from));
         } else if (format == DataFormat.PLAIN_BASE64) {
             out.raw((byte) '"').base64(bytes, from, to).raw((byte) '"');
         } else {
@@ -161,6 +164,8 @@ public final class RecordEncoder {
                 decodeError = of.name() + " is not JSON";
             } else if (format == DataFormat.STRING) {
                 decodeError = of.name() + " is not UTF-8";
+            } else if (format.isNumber()) {
+                decodeError = of.name() + " does not have " + format.numberBytes() + " bytes";
             } else if (format.needsSchema()) {
                 decodeError = of.name() + " has no schema that is known";
             }

@@ -2,6 +2,7 @@ package io.taffrail.gateway.table;
 
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.TablePart;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,16 @@ public record KeyLookup(List<TableRecord> records, Map<TopicPartition, TablePart
     /** The newest record, or null when the key has none. */
     public @Nullable TableRecord latest() {
         return records.isEmpty() ? null : records.getFirst();
+    }
+
+    /** The same lookup with only the records that have one of these keys. */
+    public KeyLookup only(List<byte[]> keys) {
+        return new KeyLookup(
+                records.stream()
+                        .filter(each ->
+                                keys.stream().anyMatch(key -> Arrays.equals(key, each.key())))
+                        .toList(),
+                tables);
     }
 
     /** Up to where that partition was looked at. */

@@ -11,11 +11,13 @@ import io.taffrail.gateway.stream.Positions;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +57,13 @@ public final class TableReader {
         return other == isolation ? this : new TableReader(tables, reader, schemas, other);
     }
 
+    /** Whether {@link #find} would wait for a long log to be read, or fail for its many keys. */
+    public boolean isUnavailable(TopicImage topic) {
+        return tables.isUnavailable(topic, isolation);
+    }
+
     /** Where a record should be. */
-    private record Place(TopicPartition partition, long offset, byte[] key) {}
+    private record Place(UUID topicId, TopicPartition partition, long offset, byte[] key) {}
 
     /**
      * @param partitions all of the topic
@@ -65,16 +72,21 @@ public final class TableReader {
      */
     public Answer<KeyLookup> find(
             List<TopicPartition> partitions, List<byte[]> keys, Map<TopicPartition, Long> atLeast) {
+        String topic = partitions.getFirst().topic();
         for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
+            UUID topicId = tables.topicId(topic);
             Answer<Map<TopicPartition, TablePart>> opened =
                     tables.open(partitions, atLeast, isolation);
             if (!(opened instanceof Answer.Given<Map<TopicPartition, TablePart>>(var parts))) {
                 return opened.map(_ -> new KeyLookup(List.of(), Map.of()));
             }
+            if (topicId == null) {
+                continue;
+            }
             List<TableRecord> records = new ArrayList<>();
             Rejected obstacle = null;
             boolean isOfNow = true;
-            for (Place place : places(parts, keys)) {
+            for (Place place : places(topicId, parts, keys)) {
                 switch (read(place)) {
                     case Answer.Given<Found>(Found found) -> {
                         isOfNow &= found.isExpected();
@@ -85,7 +97,8 @@ public final class TableReader {
                     case Answer.Refused<Found>(Rejected rejected) -> obstacle = rejected;
                 }
             }
-            if (obstacle == null && isOfNow) {
+            // Fetches name the topic, which may have been recreated meanwhile.
+            if (obstacle == null && isOfNow && topicId.equals(tables.topicId(topic))) {
                 records.sort(TableRecord.BY_TIME.reversed());
                 return Answer.of(new KeyLookup(records, parts));
             }
@@ -93,10 +106,7 @@ public final class TableReader {
                 // Compaction has removed a record that has a successor by now, or the log has lost
                 // what the table knows.
                 if (attempt > 1) {
-                    partitions.stream()
-                            .map(TopicPartition::topic)
-                            .distinct()
-                            .forEach(tables::discard);
+                    tables.discard(topic);
                 }
             } else if (attempt == ATTEMPTS_MAX || !Positions.passesBy(obstacle)) {
                 return Answer.refused(obstacle);
@@ -109,13 +119,14 @@ public final class TableReader {
                 "the record changes faster than it can be read: try again");
     }
 
-    private static List<Place> places(Map<TopicPartition, TablePart> parts, List<byte[]> keys) {
+    private static List<Place> places(
+            UUID topicId, Map<TopicPartition, TablePart> parts, List<byte[]> keys) {
         List<Place> places = new ArrayList<>();
         parts.forEach((partition, table) -> {
             for (byte[] key : keys) {
                 long offset = table.latestOffset(ByteBuffer.wrap(key));
                 if (offset != TablePart.NONE) {
-                    places.add(new Place(partition, offset, key));
+                    places.add(new Place(topicId, partition, offset, key));
                 }
             }
         });
@@ -153,6 +164,7 @@ public final class TableReader {
                 if (isIt) {
                     found[0] =
                             new TableRecord(
+                                    place.topicId(),
                                     place.partition(),
                                     place.offset(),
                                     place.key(),

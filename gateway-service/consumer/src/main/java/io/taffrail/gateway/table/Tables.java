@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -163,6 +164,19 @@ public final class Tables implements TableSource, AutoCloseable {
                     case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, LEADER_NOT_AVAILABLE -> true;
                     default -> false;
                 };
+    }
+
+    /** Starts to read the table, if the topic is one, and does not wait for it. */
+    boolean isUnavailable(TopicImage topic, Isolation isolation) {
+        return isCompacted.test(topic.name())
+                && topic.id().equals(topicId(topic.name()))
+                && tableOf(new Name(topic.name(), isolation), topic)
+                        .isUnavailable(clock.nanoTime() + 1_000_000L * waitMs);
+    }
+
+    @Nullable UUID topicId(String topic) {
+        TopicImage image = metadata.image().topic(topic);
+        return image == null ? null : image.id();
     }
 
     private static Rejected notCompacted(String topic) {

@@ -27,6 +27,9 @@ final class TopicTable {
 
     private static final int IDLE_TICKS_MAX = 300;
 
+    /** So many offsets are read in a fraction of a second. */
+    private static final long SHORT_BACKLOG = 100_000;
+
     private final UUID topicId;
     private final String topic;
     private final Room room;
@@ -38,6 +41,7 @@ final class TopicTable {
     private volatile Runnable stop = () -> {};
     private volatile @Nullable Rejected failure;
     private volatile boolean isTooLarge;
+    private volatile boolean isLoaded;
     private volatile boolean isUsed = true;
     private volatile int idleTicks;
 
@@ -191,6 +195,24 @@ final class TopicTable {
         };
     }
 
+    /** Whether the table has too many keys, or much of the log is still to be read. */
+    boolean isUnavailable(long deadlineNs) {
+        isUsed = true;
+        if (isTooLarge || isLoaded) {
+            return isTooLarge;
+        }
+        return ends(deadlineNs) instanceof Answer.Given<Map<TopicPartition, Long>>(var until)
+                && sum(until) - readOf(until) > SHORT_BACKLOG;
+    }
+
+    private static long sum(Map<TopicPartition, Long> offsets) {
+        return offsets.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private long readOf(Map<TopicPartition, Long> until) {
+        return until.keySet().stream().mapToLong(each -> partition(each).position()).sum();
+    }
+
     private Answer<Map<TopicPartition, Long>> ends(long deadlineNs) {
         var late =
                 new Rejected(
@@ -222,20 +244,19 @@ final class TopicTable {
             }
             tables.put(each, new UpTo(partition, position));
         }
+        isLoaded |= wanted.containsAll(until.keySet());
         return Answer.of(tables);
     }
 
     private Rejected notYet(Map<TopicPartition, Long> until) {
-        long all = until.values().stream().mapToLong(Long::longValue).sum();
-        long read = until.keySet().stream().mapToLong(each -> partition(each).position()).sum();
         return new Rejected(
                 Rejection.COORDINATOR_LOAD_IN_PROGRESS,
                 "the table of topic "
                         + topic
                         + " is being read, "
-                        + read
+                        + readOf(until)
                         + " of "
-                        + all
+                        + sum(until)
                         + " offsets so far: try again in a second");
     }
 

@@ -1,9 +1,12 @@
 package io.taffrail.gateway.filter;
 
-import java.nio.ByteBuffer;
+import io.taffrail.gateway.json.DataFormat;
+import io.taffrail.gateway.json.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** The bytes that clients write for a key, which depend on their serializer. */
 public final class KeyBytes {
@@ -12,16 +15,29 @@ public final class KeyBytes {
 
     /** As text; a whole number also as Kafka's serializers of int and long write it. */
     public static List<byte[]> of(String key) {
-        List<byte[]> all = new ArrayList<>();
-        all.add(key.getBytes(StandardCharsets.UTF_8));
-        if (isLong(key)) {
-            long number = Long.parseLong(key);
-            all.add(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
-            if (number == (int) number) {
-                all.add(ByteBuffer.allocate(Integer.BYTES).putInt((int) number).array());
+        List<byte[]> all = new ArrayList<>(numbers(key));
+        all.addFirst(key.getBytes(StandardCharsets.UTF_8));
+        return all;
+    }
+
+    /** A whole number as a long and, if it is in range, as an int; nothing for other keys. */
+    public static List<byte[]> numbers(String key) {
+        return isLong(key)
+                ? Stream.of(DataFormat.LONG, DataFormat.INT)
+                        .map(format -> format.serialize(key))
+                        .filter(Objects::nonNull)
+                        .toList()
+                : List.of();
+    }
+
+    /** Whether the bytes are UTF-8 without control characters other than tabs and line breaks. */
+    public static boolean isText(byte[] key) {
+        for (byte each : key) {
+            if (each >= 0 && each < ' ' && each != '\t' && each != '\n' && each != '\r') {
+                return false;
             }
         }
-        return all;
+        return Utf8.isValid(key, 0, key.length);
     }
 
     private static boolean isLong(String key) {

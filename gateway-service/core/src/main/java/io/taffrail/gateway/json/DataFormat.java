@@ -1,5 +1,6 @@
 package io.taffrail.gateway.json;
 
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** How the bytes of a key or a value stand in JSON. */
@@ -9,6 +10,10 @@ public enum DataFormat {
     JSON,
     STRING,
     BASE64,
+    /** A number in the four bytes of Kafka's IntegerSerializer. */
+    INT,
+    /** A number in the eight bytes of Kafka's LongSerializer. */
+    LONG,
     /** A base64 string with nothing around it, as version 2 of the REST proxies has it. */
     PLAIN_BASE64,
     /** The stored bytes, and beside them the JSON that a schema makes of them. */
@@ -17,6 +22,37 @@ public enum DataFormat {
     AVRO,
     JSONSCHEMA,
     PROTOBUF;
+
+    /** The names that {@link #parse} accepts, for error messages. */
+    public static final String NAMES = "auto, json, string, base64, int or long";
+
+    public boolean isNumber() {
+        return this == INT || this == LONG;
+    }
+
+    /** The size of a number in this format. */
+    public int numberBytes() {
+        return this == INT ? Integer.BYTES : Long.BYTES;
+    }
+
+    /** The bytes of a decimal number in this format, or null if the text is no such number. */
+    public byte @Nullable [] serialize(String number) {
+        try {
+            ByteBuffer bytes = ByteBuffer.allocate(numberBytes());
+            return this == INT
+                    ? bytes.putInt(Integer.parseInt(number)).array()
+                    : bytes.putLong(Long.parseLong(number)).array();
+        } catch (NumberFormatException e) {
+            return null;
+        }
+    }
+
+    /** Why {@link #serialize} rejects that text. */
+    public String notANumber(String text) {
+        return this == INT
+                ? text + " is not an int: use a whole number from -2^31 to 2^31-1"
+                : text + " is not a long: use a whole number from -2^63 to 2^63-1";
+    }
 
     /** The same with the JSON that a schema makes of stored bytes. */
     public DataFormat withJson() {
@@ -39,6 +75,8 @@ public enum DataFormat {
             case "json" -> JSON;
             case "string" -> STRING;
             case "base64", "binary" -> BASE64;
+            case "int" -> INT;
+            case "long" -> LONG;
             default -> null;
         };
     }

@@ -9,9 +9,11 @@ import io.taffrail.gateway.transaction.Places;
 import io.taffrail.gateway.transaction.TransactionPorts;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.wire.KeyedOutcome;
 import io.taffrail.protocol.wire.KeyedWrite;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -67,7 +69,23 @@ public final class IdempotentWrites {
      *     the records were written
      */
     public CompletableFuture<Answer<Written>> write(IdempotencyKey key, AtomicWrite write) {
-        var sending = new Sending(key, WriteCodec.toBytes(write));
+        return send(new Sending(key, WriteCodec.toBytes(write)));
+    }
+
+    /** What an earlier request with the key has written, if there was one. Writes nothing. */
+    public CompletableFuture<Answer<Optional<Written>>> find(IdempotencyKey key) {
+        if (metadata.image().topic(IdempotencyTopic.NAME) == null) {
+            return CompletableFuture.completedFuture(Answer.of(Optional.empty()));
+        }
+        return send(new Sending(key, new byte[0]))
+                .thenApply(found ->
+                        found instanceof Answer.Refused<Written>(Rejected why)
+                                        && why.reason() == Refusals.unused().reason()
+                                ? Answer.of(Optional.empty())
+                                : found.map(Optional::of));
+    }
+
+    private CompletableFuture<Answer<Written>> send(Sending sending) {
         if (!ports.loop().offer(sending::send)) {
             return CompletableFuture.completedFuture(
                     Answer.refused(

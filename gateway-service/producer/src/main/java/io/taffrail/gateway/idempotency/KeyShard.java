@@ -55,6 +55,9 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
         /** Whether a transaction with it may have been committed without a word. */
         private boolean isUndecided;
 
+        /** Whether it only asks for the key. It queues like a write, until the log is read. */
+        private final boolean isLookup;
+
         Write(
                 KeyedWrite keyed,
                 AtomicWrite write,
@@ -64,6 +67,7 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
             this.key = keyed.key();
             this.fingerprint = keyed.fingerprint();
             this.answer = answer;
+            this.isLookup = keyed.content().length == 0;
         }
     }
 
@@ -96,6 +100,8 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
         long offset = table.offset(keyed.key());
         if (offset != KeyIndex.NONE) {
             repeat(keyed, offset, answer);
+        } else if (keyed.content().length == 0) {
+            commits.add(write(keyed, new AtomicWrite(List.of(), Map.of()), answer));
         } else if (table.reserve(underWay.size() + 1)) {
             begin(keyed, answer);
         } else {
@@ -128,10 +134,14 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
                                     + unreadable.getMessage()));
             return;
         }
-        var write =
-                new Write(keyed, content, ports.inMs(ports.limits().deliveryTimeoutMs()), answer);
+        Write write = write(keyed, content, answer);
         underWay.put(write.key, write);
         commits.add(write);
+    }
+
+    private Write write(
+            KeyedWrite keyed, AtomicWrite content, CompletableFuture<Answer<KeyedOutcome>> answer) {
+        return new Write(keyed, content, ports.inMs(ports.limits().deliveryTimeoutMs()), answer);
     }
 
     private void repeat(
@@ -206,9 +216,12 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
     public boolean isNeeded(Write write) {
         long offset = table.offset(write.key);
         if (offset == KeyIndex.NONE) {
-            return true;
+            if (write.isLookup) {
+                write.answer.complete(Answer.refused(Refusals.unused()));
+            }
+            return !write.isLookup;
         }
-        underWay.remove(write.key);
+        underWay.remove(write.key, write);
         log.entry(write.key, offset)
                 .thenAccept(found ->
                         write.answer.complete(
@@ -260,7 +273,7 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
 
     @Override
     public void refused(Write write, Rejected why) {
-        underWay.remove(write.key);
+        underWay.remove(write.key, write);
         write.answer.complete(
                 Answer.refused(
                         write.isUndecided

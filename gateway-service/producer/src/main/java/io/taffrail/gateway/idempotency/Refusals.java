@@ -15,6 +15,11 @@ final class Refusals {
                         + " to get its answer");
     }
 
+    /** The result of a lookup, in the code that earlier releases return for empty content. */
+    static Rejected unused() {
+        return new Rejected(Rejection.INVALID_REQUEST, "no request has used this Idempotency-Key");
+    }
+
     static Rejected ofAnother() {
         return new Rejected(
                 Rejection.INVALID_RECORD,

@@ -155,6 +155,14 @@ public final class RecordEnvelope {
             case JSON, AVRO, JSONSCHEMA, PROTOBUF -> member.raw();
             case STRING -> member.text().getBytes(StandardCharsets.UTF_8);
             case BASE64, PLAIN_BASE64, BASE64_AND_JSON -> base64(member.name(), member.text());
+            case INT, LONG -> {
+                byte[] number = format.serialize(member.text());
+                if (number == null) {
+                    throw new Malformed(
+                            "\"" + member.name() + "\": " + format.notANumber(member.text()));
+                }
+                yield number;
+            }
             case AUTO -> {
                 if (member.isString()) {
                     yield member.text().getBytes(StandardCharsets.UTF_8);
@@ -229,11 +237,7 @@ public final class RecordEnvelope {
         DataFormat format = DataFormat.parse(member.text());
         if (format == null) {
             throw new Malformed(
-                    "\""
-                            + member.name()
-                            + "\" is "
-                            + member.text()
-                            + ": use auto, json, string or base64");
+                    "\"" + member.name() + "\" is " + member.text() + ": use " + DataFormat.NAMES);
         }
         return format;
     }

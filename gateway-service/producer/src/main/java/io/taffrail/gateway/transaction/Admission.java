@@ -53,6 +53,12 @@ public final class Admission {
         if (!(found instanceof Answer.Given<RecordForm>(RecordForm form))) {
             return found.map(_ -> new AtomicWrite(List.of(), Map.of()));
         }
+        return admit(caller, topic, form, records);
+    }
+
+    /** The same with a form that the caller has chosen. */
+    public Answer<AtomicWrite> admit(
+            CallerAccess caller, TopicImage topic, RecordForm form, List<NewRecord> records) {
         var target = new Target(topic, form);
         List<TopicRecord> placed = new ArrayList<>();
         for (NewRecord record : records) {

@@ -15,6 +15,7 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -86,6 +87,20 @@ class IdempotentWritesTest {
 
         assertThat(again.isRepeated()).isTrue();
         assertThat(again.places().offset(0)).isEqualTo(first.places().offset(0));
+    }
+
+    @Test
+    void aLookupWaitsUntilTheKeysAreReadAndWritesNothing() {
+        written(write(gateways.start(FIRST), "a", "x"));
+        gateways.kill(FIRST);
+        Gateways.Gateway next = gateways.start(FIRST);
+        var known = next.writes.find(key("a", "x"));
+        var unused = next.writes.find(key("b", "x"));
+        gateways.time.runUntil(() -> known.isDone() && unused.isDone());
+
+        assertThat(known.join().map(Optional::isPresent)).isEqualTo(Answer.of(true));
+        assertThat(unused.join().map(Optional::isPresent)).isEqualTo(Answer.of(false));
+        assertThat(written(write(next, "b", "y")).isRepeated()).isFalse();
     }
 
     @Test

@@ -30,15 +30,8 @@ final class OpenTransactions {
      * @throws ProblemException when one still does after a moment
      */
     void awaitEnd(TopicPartition partition, long offset) throws InterruptedException {
-        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-            long stableOffset = end(partition, Isolation.COMMITTED);
-            if (stableOffset > offset || stableOffset == end(partition, Isolation.UNCOMMITTED)) {
-                return;
-            }
-            LockSupport.parkNanos(1_000_000L * (PAUSE_MS << attempt));
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
+        if (endInTime(partition, offset)) {
+            return;
         }
         throw new ProblemException(
                 new Problem(
@@ -53,6 +46,21 @@ final class OpenTransactions {
                                 + " on, and the key may have a new one there: try again when the"
                                 + " transaction has ended",
                         true));
+    }
+
+    /** Waits in the same way, and returns whether readers can reach the offset. */
+    boolean endInTime(TopicPartition partition, long offset) throws InterruptedException {
+        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+            long stableOffset = end(partition, Isolation.COMMITTED);
+            if (stableOffset > offset || stableOffset == end(partition, Isolation.UNCOMMITTED)) {
+                return true;
+            }
+            LockSupport.parkNanos(1_000_000L * (PAUSE_MS << attempt));
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+        }
+        return false;
     }
 
     private long end(TopicPartition partition, Isolation isolation) {

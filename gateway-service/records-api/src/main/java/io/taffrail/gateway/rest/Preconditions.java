@@ -3,11 +3,13 @@ package io.taffrail.gateway.rest;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.table.RecordTag;
 import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 record Preconditions(List<String> match, List<String> noneMatch) {
 
     private static final String ANY = "*";
-    private static final Pattern TAG = Pattern.compile("\\s*(?:W/)?(\"[^\"]*\")\\s*(?:,|$)");
+    private static final String WEAK = "W/";
+    private static final Pattern TAG =
+            Pattern.compile("[\\s,]*((?:W/)?\"[^\"]*\")\\s*(?:,[\\s,]*|$)");
 
     static Preconditions of(HttpCall call) {
         return new Preconditions(tags(call, "If-Match"), tags(call, "If-None-Match"));
@@ -44,8 +48,8 @@ record Preconditions(List<String> match, List<String> noneMatch) {
                                 header
                                         + " "
                                         + value
-                                        + " is not understood: send the ETag of an answer with its"
-                                        + " quotes, such as \"0-42\", or *"));
+                                        + " is not understood: send the ETag of a response with its"
+                                        + " quotes, or *"));
             }
         }
         return tags;
@@ -56,21 +60,53 @@ record Preconditions(List<String> match, List<String> noneMatch) {
     }
 
     /**
-     * Whether they hold.
+     * Whether a write may replace the present record. The tag of either representation names it.
+     *
+     * @param present null when the key has no record
+     */
+    boolean allowWrite(@Nullable RecordTag present) {
+        if (present == null) {
+            return match.isEmpty();
+        }
+        return isMatch(present)
+                && !isKnown(present, present.ofRecord())
+                && !isKnown(present, present.ofValue());
+    }
+
+    /** Whether {@code If-Match} holds. It compares strongly, so a weak tag matches nothing. */
+    boolean isMatch(RecordTag present) {
+        return match.isEmpty()
+                || Stream.of(ANY, present.ofRecord(), present.ofValue(), present.withoutTopic())
+                        .anyMatch(match::contains);
+    }
+
+    /** Whether {@code If-None-Match} names the representation with that tag, weakly or not. */
+    boolean isKnown(RecordTag present, String tag) {
+        return noneMatch.contains(ANY)
+                || Stream.of(tag, present.withoutTopic())
+                        .anyMatch(each ->
+                                noneMatch.contains(each) || noneMatch.contains(WEAK + each));
+    }
+
+    /**
+     * The 412 for a key.
      *
      * @param tag of the present record, or null when there is none
      */
-    boolean hold(@Nullable String tag) {
-        boolean isMatch = match.isEmpty() || isAmong(match, tag);
-        return isMatch && !isAmong(noneMatch, tag);
-    }
-
-    /** Whether the client has that record already. */
-    boolean isKnown(String tag) {
-        return isAmong(noneMatch, tag);
-    }
-
-    private static boolean isAmong(List<String> tags, @Nullable String tag) {
-        return tag != null && (tags.contains(ANY) || tags.contains(tag));
+    ProblemException failure(HttpCall call, String key, @Nullable String tag) {
+        String detail = "the key " + key + " has no record now";
+        if (tag != null) {
+            call.response().setHeader("ETag", tag);
+            detail =
+                    match.contains(WEAK + tag)
+                            ? "If-Match does not accept a weak tag: send " + tag
+                            : "the record of key "
+                                    + key
+                                    + " has the ETag "
+                                    + tag
+                                    + " now: read it again, and send that";
+        }
+        return new ProblemException(
+                new Problem(412, 412, "precondition-failed", "Precondition failed", detail, false));
     }
 }

@@ -88,7 +88,10 @@ final class ProduceEndpoint {
                 single(call, topic, event, key);
             }
         } else if (!LINES.contains(call.mediaType())) {
-            requireFits(call, topic);
+            // A retry may have been stored under an earlier size limit.
+            if (key == null) {
+                requireFits(call, topic);
+            }
             try (Body body = bodies.read(call.request())) {
                 takeBody(key, body);
                 single(call, topic, record(call, body.bytes()), key);
@@ -157,7 +160,7 @@ final class ProduceEndpoint {
         if (tombstone.key() == null) {
             throw new ProblemException(Problem.badRequest("a tombstone needs a key: add ?key=.."));
         }
-        single(call, topic(call, topicName), tombstone, null);
+        single(call, topic(call, topicName), tombstone, key(call));
     }
 
     private TopicImage topic(HttpCall call, String name) {
@@ -170,13 +173,13 @@ final class ProduceEndpoint {
 
     private void single(HttpCall call, TopicImage topic, NewRecord record, @Nullable RequestKey key)
             throws IOException, InterruptedException {
-        Acks acks = ProduceRequest.acks(call);
-        if (topics.isCompacted(topic.name())) {
-            KeyedRecords.requireKey(record, topic.name());
-        }
         if (key != null) {
             answerSingle(call, topic.name(), record, keyed.send(call, key, topic, List.of(record)));
             return;
+        }
+        Acks acks = ProduceRequest.acks(call);
+        if (topics.isCompacted(topic.name())) {
+            KeyedRecords.requireKey(record, topic.name());
         }
         var delivery = new AwaitedDeliveries(1);
         producer.sendOne(

@@ -3,6 +3,7 @@ package io.taffrail.gateway.rest;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.json.LenientBase64;
 import io.taffrail.gateway.json.Timestamps;
 import io.taffrail.gateway.link.Acks;
@@ -59,12 +60,24 @@ public record ProduceRequest(
             }
             return key;
         }
-        String text = call.header("Kafka-Key");
-        if (text != null) {
-            return utf8OfHeader(text);
+        String header = call.header("Kafka-Key");
+        String text = header == null ? call.query("key") : header;
+        if (text == null) {
+            return null;
         }
-        String inQuery = call.query("key");
-        return inQuery == null ? null : inQuery.getBytes(StandardCharsets.UTF_8);
+        DataFormat format = SubscribeQuery.format(call, "key_format");
+        if (format.isNumber()) {
+            return numericKey(text, format);
+        }
+        return header == null ? text.getBytes(StandardCharsets.UTF_8) : utf8OfHeader(header);
+    }
+
+    static byte[] numericKey(String text, DataFormat format) {
+        byte[] key = format.serialize(text);
+        if (key == null) {
+            throw new ProblemException(Problem.badRequest("the key " + format.notANumber(text)));
+        }
+        return key;
     }
 
     private static int partition(HttpCall call) {

@@ -41,7 +41,7 @@ public final class ProxyFormats {
         return switch (format) {
             case JSON, AUTO -> "json";
             case STRING -> "text";
-            case BASE64, PLAIN_BASE64, BASE64_AND_JSON -> "binary";
+            case BASE64, PLAIN_BASE64, BASE64_AND_JSON, INT, LONG -> "binary";
             case AVRO -> "avro";
             case JSONSCHEMA -> "jsonschema";
             case PROTOBUF -> "protobuf";

@@ -60,6 +60,7 @@ public final class RecordsDescription implements OpenApiCustomizer {
                 operation("Append", "Appends the body as one record, or each of its lines.")
                         .addParametersItem(topic())
                         .addParametersItem(query("key", "the record's key"))
+                        .addParametersItem(query("key_format", "int or long, for a numeric key"))
                         .addParametersItem(
                                 query(
                                         "partition",

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@code Idempotency-Key} of a request, and a fingerprint of what the request says: its method,
  * address, body, and the headers that make a record. The key may have quotes around it, as a string
- * of structured headers has (RFC 9651).
+ * of structured headers has (RFC 9651), whose parameters are ignored.
  */
 public final class RequestKey {
 
@@ -27,7 +27,10 @@ public final class RequestKey {
     private static final int CHARS_MAX = 255;
     private static final int PART_BYTES = 16 * 1024;
     private static final String CLIENT_ID = "kafka-client-id";
-    private static final Pattern QUOTED = Pattern.compile("\"((?:[^\"\\\\]|\\\\[\"\\\\])*)\"");
+    private static final String STRING = "\"((?:[^\"\\\\]++|\\\\[\"\\\\])*+)\"";
+    private static final Pattern QUOTED =
+            Pattern.compile(
+                    STRING + "(?:; *[a-z*][a-z0-9_.*-]*+(?:=(?:" + STRING + "|[^;,\"\\s]++))?+)*+");
     private static final Pattern ESCAPED = Pattern.compile("\\\\([\"\\\\])");
 
     private final String text;
@@ -60,7 +63,7 @@ public final class RequestKey {
         if (value.startsWith("\"")) {
             var quoted = QUOTED.matcher(value);
             if (!quoted.matches()) {
-                throw bad("begins with a quote and has no other at its end: add it, or leave both");
+                throw bad("is not a valid quoted string: close the quote, or send no quotes");
             }
             text = ESCAPED.matcher(quoted.group(1)).replaceAll("$1");
         }

@@ -135,9 +135,8 @@ public final class SubscribeQuery {
         return option(call, "format", false, Shape::isCloudEvents, "records or cloudevents");
     }
 
-    private static DataFormat format(HttpCall call, String name) {
-        return option(
-                call, name, DataFormat.AUTO, DataFormat::parse, "auto, json, string or base64");
+    static DataFormat format(HttpCall call, String name) {
+        return option(call, name, DataFormat.AUTO, DataFormat::parse, DataFormat.NAMES);
     }
 
     static List<Integer> partitions(HttpCall call) {

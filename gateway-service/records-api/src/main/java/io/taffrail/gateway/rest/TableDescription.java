@@ -87,7 +87,12 @@ final class TableDescription {
 
     private static Operation ofKey(String summary, String description) {
         return operation(summary, description)
-                .addParametersItem(in("path", "key", "as text; any bytes with key_format=base64"));
+                .addParametersItem(in("path", "key", "in the key_format"))
+                .addParametersItem(
+                        in(
+                                "query",
+                                "key_format",
+                                "auto (text, else a long or an int), string, int, long or base64"));
     }
 
     private static Parameter isolation() {
@@ -97,7 +102,12 @@ final class TableDescription {
     private static Operation conditional(String summary, String description) {
         return ofKey(summary, description)
                 .addParametersItem(in("header", "If-Match", IF_MATCH))
-                .addParametersItem(in("header", "If-None-Match", IF_NONE_MATCH));
+                .addParametersItem(in("header", "If-None-Match", IF_NONE_MATCH))
+                .addParametersItem(
+                        in(
+                                "header",
+                                "Idempotency-Key",
+                                "write once, however often the request is sent; not with a condition"));
     }
 
     private static ApiResponses changes() {

@@ -84,17 +84,23 @@ final class TableEndpoint {
         try (ReservedMemory heap = memory.reading().takeToGoOn(FETCH_BYTES)) {
             TableRecord latest =
                     ReadEndpoint.orProblem(
-                                    reader.of(SubscribeQuery.isolation(call))
-                                            .find(partitions, key.forms(), Map.of()))
+                                    key.find(
+                                            reader.of(SubscribeQuery.isolation(call)),
+                                            partitions,
+                                            Map.of()))
                             .latest();
             if (latest == null) {
-                throw new ProblemException(absence(topic, keyText));
+                throw new ProblemException(key.absence(topic));
             }
             heap.adjust(HEAP_PER_FETCHED_BYTE * (long) latest.chunk().weightBytes());
-            call.response().setHeader("ETag", latest.tag());
+            String tag = call.accepts(BYTES) ? latest.tag().ofValue() : latest.tag().ofRecord();
+            if (!conditions.isMatch(latest.tag())) {
+                throw conditions.failure(call, keyText, tag);
+            }
+            call.response().setHeader("ETag", tag);
             call.response().setHeader("Cache-Control", "no-cache");
             call.response().setHeader("Vary", "Accept");
-            if (conditions.isKnown(latest.tag())) {
+            if (conditions.isKnown(latest.tag(), tag)) {
                 call.empty(304);
             } else {
                 send(call, latest, encoding);
@@ -102,15 +108,6 @@ final class TableEndpoint {
         } catch (CorruptBatchException e) {
             throw ProxyRecords.corrupt(e);
         }
-    }
-
-    static Problem absence(String topic, String key) {
-        return Problem.notFound(
-                "topic "
-                        + topic
-                        + " has no record with the key "
-                        + key
-                        + ", or the last one is a tombstone");
     }
 
     private static void send(HttpCall call, TableRecord record, Encoding encoding)

@@ -20,8 +20,10 @@ import io.taffrail.gateway.produce.RecordForm;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.table.KeyLookup;
+import io.taffrail.gateway.table.RecordTag;
 import io.taffrail.gateway.table.TableReader;
 import io.taffrail.gateway.table.TableRecord;
+import io.taffrail.gateway.transaction.Places;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.access.ResourceKind;
@@ -50,6 +52,7 @@ final class TableWrites {
     private final TableReader reader;
     private final BatchingProducer producer;
     private final ConditionalProducer conditional;
+    private final KeyedSender keyed;
     private final BodyReader bodies;
     private final IntConsumer recordsIn;
     private final Clock clock;
@@ -64,6 +67,7 @@ final class TableWrites {
             TableReader reader,
             BatchingProducer producer,
             ConditionalProducer conditional,
+            KeyedSender keyed,
             BodyReader bodies,
             IntConsumer recordsIn,
             Clock clock,
@@ -74,6 +78,7 @@ final class TableWrites {
         this.reader = reader;
         this.producer = producer;
         this.conditional = conditional;
+        this.keyed = keyed;
         this.bodies = bodies;
         this.recordsIn = recordsIn;
         this.clock = clock;
@@ -99,7 +104,13 @@ final class TableWrites {
         call.require(Operation.WRITE, ResourceKind.TOPIC, name);
         Preconditions conditions = Preconditions.of(call);
         if (!conditions.areNone()) {
-            // The answer tells of the present record.
+            if (RequestKey.isIn(call)) {
+                throw new ProblemException(
+                        Problem.badRequest(
+                                "Idempotency-Key cannot be combined with If-Match or If-None-Match:"
+                                        + " leave it out, and read the key after a retry gets 412"));
+            }
+            // The response reveals the present record.
             call.require(Operation.READ, ResourceKind.TOPIC, name);
         }
         Rejected overQuota = caller.overQuota(QuotaKey.PRODUCER_BYTE_RATE);
@@ -123,6 +134,11 @@ final class TableWrites {
         }
         TopicImage topic = ReadEndpoint.orProblem(topics.find(name, caller));
         RecordForm form = ReadEndpoint.orProblem(producer.form(topic));
+        if (form.keys() != null && SubscribeQuery.format(call, "key_format").isNumber()) {
+            throw new ProblemException(
+                    Problem.unprocessable(
+                            "the keys of topic " + name + " have a schema: leave out key_format"));
+        }
         TableKeys key = TableKeys.of(call, name, keyText, schemas);
         return new Write(call, topic, form, key, options, conditions);
     }
@@ -136,6 +152,7 @@ final class TableWrites {
         private final TableKeys key;
         private final ProduceRequest options;
         private final Preconditions conditions;
+        private final List<TopicPartition> partitions;
 
         Write(
                 HttpCall call,
@@ -150,30 +167,86 @@ final class TableWrites {
             this.key = key;
             this.options = options;
             this.conditions = conditions;
+            this.partitions =
+                    topic.partitions().stream()
+                            .map(each -> new TopicPartition(topic.name(), each.partition()))
+                            .toList();
         }
 
         /**
          * @param value null for a tombstone
          */
         void run(byte @Nullable [] value) throws IOException, InterruptedException {
-            List<TopicPartition> partitions =
-                    topic.partitions().stream()
-                            .map(each -> new TopicPartition(topic.name(), each.partition()))
-                            .toList();
+            RequestKey once = RequestKey.of(call);
+            if (once != null) {
+                runOnce(once, value);
+            } else if (conditions.areNone()) {
+                KeyLookup found = lookUp(value);
+                finish(found, value, write(record(found == null ? null : found.latest(), value)));
+            } else {
+                runIf(value);
+            }
+        }
+
+        /** The key's records, or null for a PUT that does without a large table. */
+        private @Nullable KeyLookup lookUp(byte @Nullable [] value) {
+            boolean isOptional = value != null && !key.isAmbiguous();
+            if (isOptional && reader.isUnavailable(topic)) {
+                return null;
+            }
+            Answer<KeyLookup> answer = key.find(reader, partitions, Map.of());
+            if (value != null
+                    && answer instanceof Answer.Refused<KeyLookup>(Rejected why)
+                    && reader.isUnavailable(topic)) {
+                if (isOptional) {
+                    return null;
+                }
+                String remedy =
+                        ". A PUT needs no table if key_format names the key's bytes: string, int, long or base64";
+                answer = Answer.refused(why.reason(), why.message() + remedy);
+            }
+            KeyLookup found = ReadEndpoint.orProblem(answer);
+            if (value == null && found.latest() == null) {
+                throw new ProblemException(key.absence(topic.name()));
+            }
+            return found;
+        }
+
+        /** Always 200, since a retry cannot tell whether the first request created the key. */
+        private void runOnce(RequestKey once, byte @Nullable [] value)
+                throws IOException, InterruptedException {
+            if (value != null) {
+                once.take(value);
+            }
+            Places places = keyed.send(call, once, topic, form.done(), () -> records(value));
+            // The next read should see it, unless another transaction stays open.
+            var partition = new TopicPartition(topic.name(), places.partition(0));
+            var _ = transactions.endInTime(partition, places.offset(0));
+            var written = new Written(places.partition(0), places.offset(0), places.timestampMs(0));
+            answer(200, value != null, written);
+        }
+
+        /** The new record, or a tombstone for each partition that has the key. */
+        private List<NewRecord> records(byte @Nullable [] value) {
+            KeyLookup found = lookUp(value);
+            return found == null || value != null
+                    ? List.of(record(found == null ? null : found.latest(), value))
+                    : found.records().stream().map(each -> record(each, null)).toList();
+        }
+
+        private void runIf(byte @Nullable [] value) throws IOException, InterruptedException {
             Map<TopicPartition, Long> atLeast = Map.of();
             for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
-                KeyLookup found =
-                        ReadEndpoint.orProblem(reader.find(partitions, key.forms(), atLeast));
+                KeyLookup found = ReadEndpoint.orProblem(key.find(reader, partitions, atLeast));
                 TableRecord latest = found.latest();
-                require(latest);
+                RecordTag tag = latest == null ? null : latest.tag();
+                if (!conditions.allowWrite(tag)) {
+                    throw conditions.failure(call, key.text(), tag == null ? null : tag.ofRecord());
+                }
                 if (latest == null && value == null) {
-                    throw new ProblemException(TableEndpoint.absence(topic.name(), key.text()));
+                    throw new ProblemException(key.absence(topic.name()));
                 }
                 NewRecord record = record(latest, value);
-                if (conditions.areNone()) {
-                    finish(found, value, write(record));
-                    return;
-                }
                 var partition = new TopicPartition(topic.name(), record.partition());
                 switch (writeIf(found, latest, record)) {
                     case AppendOutcome.Appended(long offset, long timeMs) -> {
@@ -196,30 +269,6 @@ final class TableWrites {
                             "others write to partitions of "
                                     + topic.name()
                                     + " faster than the key can be looked up: try again"));
-        }
-
-        private void require(@Nullable TableRecord latest) {
-            String tag = latest == null ? null : latest.tag();
-            if (conditions.hold(tag)) {
-                return;
-            }
-            if (tag != null) {
-                call.response().setHeader("ETag", tag);
-            }
-            throw new ProblemException(
-                    new Problem(
-                            412,
-                            412,
-                            "precondition-failed",
-                            "Precondition failed",
-                            tag == null
-                                    ? "the key " + key.text() + " has no record now"
-                                    : "the record of key "
-                                            + key.text()
-                                            + " has the ETag "
-                                            + tag
-                                            + " now: read it again, and send that",
-                            false));
         }
 
         /** To where the key is, or to where Kafka's clients send it. */
@@ -286,23 +335,23 @@ final class TableWrites {
             }
         }
 
-        private void finish(KeyLookup found, byte @Nullable [] value, Written written)
+        private void finish(@Nullable KeyLookup found, byte @Nullable [] value, Written written)
                 throws IOException, InterruptedException {
-            if (value == null) {
+            if (value == null && found != null) {
                 // Otherwise the key would have the record of another partition now.
                 for (TableRecord other : found.records().subList(1, found.records().size())) {
                     write(record(other, null));
                 }
             }
             recordsIn.accept(1);
-            boolean isNew = value != null && found.latest() == null;
+            boolean isNew = value != null && found != null && found.latest() == null;
             answer(isNew ? 201 : 200, value != null, written);
         }
 
         private void answer(int status, boolean hasValue, Written written) throws IOException {
             if (hasValue && written.offset() >= 0) {
-                call.response()
-                        .setHeader("ETag", TableRecord.tag(written.partition(), written.offset()));
+                var tag = new RecordTag(topic.id(), written.partition(), written.offset());
+                call.response().setHeader("ETag", tag.ofRecord());
             }
             if ("minimal".equals(call.preference("return"))) {
                 if (written.offset() >= 0) {

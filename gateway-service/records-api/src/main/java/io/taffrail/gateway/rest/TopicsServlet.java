@@ -103,6 +103,7 @@ public final class TopicsServlet extends HttpServlet {
                         tableReader,
                         producer,
                         conditional,
+                        keyed,
                         bodies,
                         recordsIn,
                         clock,

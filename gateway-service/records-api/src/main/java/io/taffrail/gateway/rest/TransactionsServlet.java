@@ -26,7 +26,7 @@ import java.util.function.IntConsumer;
 
 /**
  * {@code POST /transactions}: records of several topics and offsets of groups, written as a whole
- * or not at all. Answers when readers of committed records see them.
+ * or not at all. Responds when they are committed.
  */
 public final class TransactionsServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
@@ -75,19 +75,19 @@ public final class TransactionsServlet extends HttpServlet {
         RequestKey key = RequestKey.of(call);
         try (Body body = bodies.readText(call.request())) {
             AtomicWrite asked = read(body.bytes());
-            AtomicWrite write = ReadEndpoint.orProblem(admission.admit(caller, asked));
             Places places;
             if (key == null) {
+                AtomicWrite write = ReadEndpoint.orProblem(admission.admit(caller, asked));
                 places = ReadEndpoint.orProblem(transactions.write(write).join());
                 caller.uses(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
                 recordsIn.accept(places.count());
             } else {
                 key.take(body.bytes());
-                places = keyed.send(call, key, "", write);
+                places = keyed.send(call, key, "", () -> admission.admit(caller, asked));
             }
             var out = new JsonBytes(64 + 96 * places.count());
             out.raw((byte) '{');
-            TransactionResults.append(out, write.records(), places);
+            TransactionResults.append(out, asked.records(), places);
             out.ascii("}\n");
             call.send(200, "application/json", out.array(), out.size());
         }

@@ -222,7 +222,7 @@ final class CommandParser {
         FrameMembers formats =
                 members.object("format", "{\"key\":\"auto\",\"value\":\"auto\"}")
                         .only("format", Set.of("key", "value"));
-        String allowed = "auto, json, string or base64";
+        String allowed = DataFormat.NAMES;
         return new Encoding(
                 formats.option("key", DataFormat.AUTO, DataFormat::parse, allowed),
                 formats.option("value", DataFormat.AUTO, DataFormat::parse, allowed),

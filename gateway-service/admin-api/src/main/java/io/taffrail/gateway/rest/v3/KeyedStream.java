@@ -5,10 +5,10 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.json.JsonStream;
-import io.taffrail.gateway.produce.AwaitedDeliveries;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.rest.RequestKey;
 import io.taffrail.gateway.rest.RequestSchemas;
+import io.taffrail.gateway.transaction.Places;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -37,19 +37,40 @@ final class KeyedStream {
      */
     byte[] send(HttpCall call, RequestKey key, byte[] body)
             throws IOException, InterruptedException {
-        List<RecordBody> records = read(body);
+        List<RecordBody> records;
+        try {
+            records = read(body);
+        } catch (ProblemException invalid) {
+            // A retry may have been stored under an earlier schema.
+            return reports(
+                    List.of(),
+                    sender.keyed()
+                            .send(
+                                    call,
+                                    key,
+                                    topic,
+                                    () -> {
+                                        throw invalid;
+                                    }));
+        }
         List<NewRecord> sent = records.stream().map(RecordBody::record).toList();
-        AwaitedDeliveries deliveries = sender.keyed().send(call, key, topic, sent);
+        return reports(records, sender.keyed().send(call, key, topic, () -> sent));
+    }
+
+    /**
+     * @param records empty when their types and sizes are not known any more
+     */
+    private byte[] reports(List<RecordBody> records, Places places) {
         var reports = new RecordReports(clusterId, topic.name());
-        var out = new JsonBytes(256 * sent.size());
-        for (int i = 0; i < sent.size(); i++) {
+        var out = new JsonBytes(256 * places.count());
+        for (int i = 0; i < places.count(); i++) {
             out.raw((byte) '{');
             reports.members(
                     out,
-                    records.get(i),
-                    deliveries.partition(i),
-                    deliveries.offset(i),
-                    deliveries.timestampMs(i, sent.get(i)));
+                    records.isEmpty() ? null : records.get(i),
+                    places.partition(i),
+                    places.offset(i),
+                    places.timestampMs(i));
             out.raw((byte) '}').ascii(RecordReports.END);
         }
         return out.toByteArray();

@@ -131,6 +131,12 @@ public final class PartitionsController {
             throw Cluster.invalid(
                     "isolation=" + isolation + " is not known: use " + Isolation.NAMES);
         }
+        if (!type.matches("(?i)|earliest|latest|earliest_and_latest")) {
+            throw Cluster.invalid(
+                    "offset_type="
+                            + type
+                            + " is not known: use earliest, latest or earliest_and_latest");
+        }
         var key = new TopicPartition(name, number);
         boolean isEarliest = !type.equalsIgnoreCase("latest");
         boolean isLatest = !type.equalsIgnoreCase("earliest");

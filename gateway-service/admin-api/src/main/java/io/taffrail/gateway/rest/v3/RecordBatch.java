@@ -12,11 +12,13 @@ import io.taffrail.gateway.produce.AwaitedDeliveries;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.rest.RequestKey;
 import io.taffrail.gateway.rest.RequestSchemas;
+import io.taffrail.gateway.transaction.Places;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -75,16 +77,33 @@ final class RecordBatch {
     /** The same as a whole, under an idempotency key. */
     byte[] sendOnce(HttpCall call, RequestKey key, byte[] body) {
         List<Entry> entries = entries(body);
-        List<NewRecord> sent = new ArrayList<>();
-        for (Entry entry : entries) {
-            if (entry.problem() != null) {
-                throw new ProblemException(entry.problem());
-            }
-            if (entry.body() != null) {
-                sent.add(entry.body().record());
-            }
+        Places places =
+                sender.keyed()
+                        .send(
+                                call,
+                                key,
+                                topic,
+                                () -> entries.stream().map(RecordBatch::record).toList());
+        var reports = new RecordReports(clusterId, topic.name());
+        var successes = new JsonBytes(256 * entries.size());
+        for (int i = 0; i < entries.size(); i++) {
+            begin(successes, entries.get(i).id());
+            reports.members(
+                    successes,
+                    entries.get(i).body(),
+                    places.partition(i),
+                    places.offset(i),
+                    places.timestampMs(i));
+            successes.raw((byte) '}');
         }
-        return answer(entries, sender.keyed().send(call, key, topic, sent));
+        return answer(successes, new JsonBytes(1));
+    }
+
+    private static NewRecord record(Entry entry) {
+        if (entry.body() == null) {
+            throw new ProblemException(Objects.requireNonNull(entry.problem()));
+        }
+        return entry.body().record();
     }
 
     private byte[] answer(List<Entry> entries, AwaitedDeliveries deliveries) {
@@ -113,6 +132,10 @@ final class RecordBatch {
                 failures.raw((byte) '}');
             }
         }
+        return answer(successes, failures);
+    }
+
+    private static byte[] answer(JsonBytes successes, JsonBytes failures) {
         var out = new JsonBytes(successes.size() + failures.size() + 64);
         out.ascii("{\"successes\":[").raw(successes.array(), 0, successes.size());
         out.ascii("],\"failures\":[").raw(failures.array(), 0, failures.size());

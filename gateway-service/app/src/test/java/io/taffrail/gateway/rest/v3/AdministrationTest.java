@@ -216,6 +216,7 @@ class AdministrationTest {
         gateway.cluster().addTopic("ends", 1);
         String path = CLUSTER + "/topics/ends/partitions/0/offset";
         assertThat(get(path).body()).contains("\"earliest_offset\":0,\"latest_offset\":0");
+        assertThat(get(path + "?offset_type=newest").statusCode()).isEqualTo(400);
         assertThat(get(path + "?offset_type=latest").body())
                 .contains("\"earliest_offset\":null,\"latest_offset\":0");
         assertThat(get(CLUSTER + "/topics/ends/partitions/7/offset").statusCode()).isEqualTo(404);
