@@ -125,19 +125,24 @@ public final class WirePeers implements PeerRecords {
                                                 .setPartitions(List.of(asked))));
         return client.sendExactly(
                         address(peer), LANE, request, VERSION, TIMEOUT_MS, FetchResponseData.class)
-                .thenApply(response -> partitionOf(brokerId, response));
+                .thenApply(response -> partitionOf(brokerId, offset, response));
     }
 
     private static ByteBuffer bytesOf(PartitionData data) {
         return ((MemoryRecords) data.records()).buffer();
     }
 
-    private static PartitionData partitionOf(int brokerId, FetchResponseData response) {
+    private static PartitionData partitionOf(
+            int brokerId, long offset, FetchResponseData response) {
         for (var topic : response.responses()) {
             for (var partition : topic.partitions()) {
                 if (partition.errorCode() == Errors.NONE.code()
                         && partition.records() instanceof MemoryRecords) {
                     return partition;
+                }
+                if (partition.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()
+                        && offset < partition.logStartOffset()) {
+                    throw new Deleted(brokerId, partition.logStartOffset());
                 }
                 throw new IllegalStateException(
                         "broker %d answers %s"

@@ -42,8 +42,9 @@ final class IsrNegotiation {
 
     /** The controller has changed the partition under the same leader. */
     void onChanged(LeaderState state, PartitionImage image, int minInSyncReplicas) {
-        boolean advanced = state.onChanged(image, ports.stopwatchMs());
-        advanced |= state.onMinInSyncReplicas(minInSyncReplicas, ports.stopwatchMs());
+        // The minimum first: a smaller ISR under the old one would commit what the ELR lacks.
+        boolean advanced = state.onMinInSyncReplicas(minInSyncReplicas, ports.stopwatchMs());
+        advanced |= state.onChanged(image, ports.stopwatchMs());
         if (advanced) {
             onAdvanced.accept(state);
         }

@@ -22,4 +22,18 @@ public interface PeerRecords {
             int brokerId, PartitionId id, int leaderEpoch, long offset) {
         return read(brokerId, id, leaderEpoch, offset);
     }
+
+    /** A read has failed because the other replica's log starts after the offset. */
+    final class Deleted extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        final long logStartOffset;
+
+        public Deleted(int brokerId, long logStartOffset) {
+            super(
+                    "broker %d has deleted the records before offset %d"
+                            .formatted(brokerId, logStartOffset));
+            this.logStartOffset = logStartOffset;
+        }
+    }
 }

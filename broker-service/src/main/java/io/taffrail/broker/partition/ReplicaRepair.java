@@ -13,6 +13,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +45,10 @@ final class ReplicaRepair {
     private boolean isUnderWay;
     private int begunInEpoch;
     private int batchesRepaired;
+
+    /** The log start offset of an in-sync replica that has deleted what the repair needs, or 0. */
+    private long deletedBefore;
+
     private final Set<String> told = new HashSet<>();
 
     ReplicaRepair(PartitionParts of) {
@@ -67,6 +73,7 @@ final class ReplicaRepair {
             isUnderWay = true;
             begunInEpoch = assigned.get().leaderEpoch();
             batchesRepaired = 0;
+            deletedBefore = 0;
             tell(String.valueOf(damage.getMessage()));
             goOn(Inspection.of(damage.segmentBaseOffset()));
         }
@@ -141,8 +148,7 @@ final class ReplicaRepair {
         // The log may start inside the damaged batch.
         PartitionView view = published.view();
         long offset = Math.max(at.offset(), view == null ? 0 : view.log().logStartOffset());
-        ports.peers()
-                .read(peer, id, begunInEpoch, offset)
+        noteDeleted(peer, ports.peers().read(peer, id, begunInEpoch, offset))
                 .whenComplete((batches, failure) ->
                         loop.execute(() -> {
                             boolean hasBatch = batches != null && batches.hasRemaining();
@@ -150,6 +156,41 @@ final class ReplicaRepair {
                                 ask(at, left, hasMismatch || hasBatch);
                             }
                         }));
+    }
+
+    private CompletableFuture<ByteBuffer> noteDeleted(
+            int peer, CompletableFuture<ByteBuffer> read) {
+        return read.whenComplete((_, failure) -> {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            if (cause instanceof PeerRecords.Deleted deleted) {
+                loop.execute(() -> {
+                    if (assigned.get().isr().contains(peer)) {
+                        deletedBefore = deleted.logStartOffset;
+                    }
+                });
+            }
+        });
+    }
+
+    /**
+     * Completes a deletion that only another replica has applied, as when its leader stopped during
+     * DeleteRecords. Below level 6, a later start may instead mean that segments are missing there.
+     */
+    private void adoptDeletion() {
+        PartitionLog log = logOfThisEpoch();
+        PartitionView view = published.view();
+        if (log == null || view == null || !ports.store().reportsReplicas()) {
+            return;
+        }
+        long start = Math.min(deletedBefore, view.highWatermark());
+        if (start > log.view().logStartOffset()) {
+            LOG.warn(
+                    "{}: deletes the records before offset {}, as an in-sync replica has",
+                    id,
+                    start);
+            log.deleteRecordsBefore(start);
+            onReplaced.run();
+        }
     }
 
     /** Nothing fits where the damage is: the log is compacted, or the segment is too short. */
@@ -177,7 +218,10 @@ final class ReplicaRepair {
                             plan,
                             peers(),
                             (peer, offset) ->
-                                    ports.peers().readEnded(peer, id, begunInEpoch, offset),
+                                    noteDeleted(
+                                            peer,
+                                            ports.peers()
+                                                    .readEnded(peer, id, begunInEpoch, offset)),
                             ports.clock()::nowMs,
                             this::onRewritten)
                     .goOn();
@@ -223,6 +267,7 @@ final class ReplicaRepair {
     /** The next reader there begins it again, but not at once. */
     private void giveUp(String why) {
         tell("could not be repaired: " + why);
+        adoptDeletion();
         loop.schedule(PAUSE_MS, () -> isUnderWay = false);
     }
 }

@@ -8,6 +8,7 @@ import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.validation.BatchValidator;
+import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.metadata.LogReport.Condition;
 import io.taffrail.kernel.metadata.RecoveryImage.Key;
 import java.io.IOException;
@@ -53,6 +54,13 @@ public final class CheckedOpen {
                 }
                 salvagedFrom = damage.segmentBaseOffset();
                 doubts.raise(key, new Doubt(Condition.INCOMPLETE, had.committedEnd()));
+                // Salvaging removes the evidence, so the next start would trust the shorter log.
+                if (!doubts.isDurable()) {
+                    throw directory.isOffline()
+                            ? damage
+                            : new DiskFullException(
+                                    "no space left to record that " + damage.getMessage());
+                }
                 directory.moves().salvage(name, damage);
             }
         }

@@ -159,10 +159,15 @@ public final class DoubtLedger {
         return doubts.get(replica);
     }
 
-    /** Durable when this returns, unless the disk is full or has failed. */
+    /** Durable when this returns, unless the disk is full or has failed: see {@link #isDurable}. */
     public synchronized void raise(Key replica, Doubt doubt) {
         doubts.merge(replica, doubt, Doubt::and);
         write();
+    }
+
+    /** Whether the last change has reached a disk. */
+    synchronized boolean isDurable() {
+        return written != null && dirs.leastUsed() != null;
     }
 
     public void resolve(Key replica) {
@@ -195,7 +200,7 @@ public final class DoubtLedger {
     public synchronized boolean prepareShutdown() {
         stopping.add(incarnations.getLast());
         write();
-        return !isEnabled() || (written != null && dirs.leastUsed() != null);
+        return !isEnabled() || isDurable();
     }
 
     /** Writes the offset checkpoints, and then what belongs to them. */

@@ -118,6 +118,38 @@ class IncompleteReplicaTest {
     }
 
     @Test
+    void aTruncatedLogIsNotSalvagedUntilItsDoubtIsDurable() throws IOException {
+        sixtyRecords(1, 2);
+        broker.stop();
+        truncate(Files.size(segment()) / 6 * 4 + 13);
+        broker.start();
+        Path obstacle = Files.createDirectories(data.resolve("broker-checkpoint.tmp/obstacle"));
+        assertThatThrownBy(() -> broker.end("ledger")).hasCauseInstanceOf(IOException.class);
+        broker.crash(root.resolve("scratch"));
+        RestartedBroker.remove(obstacle.getParent());
+
+        broker.start();
+
+        assertReported(Condition.INCOMPLETE, 40, 60);
+    }
+
+    @Test
+    void anIsrThatShrinksBelowANewMinimumCommitsNothingThatTheElrLacks() {
+        sixtyRecords(1, 2);
+        broker.change("ledger", now -> now.withIsr(List.of(1, 2), List.of()));
+        broker.append("ledger", 1);
+
+        // The broker gets both changes in one image.
+        Partitions partitions = broker.partitions;
+        broker.partitions = null;
+        broker.set("ledger", "min.insync.replicas", "2");
+        broker.partitions = partitions;
+        broker.change("ledger", now -> now.withIsr(List.of(1), List.of(2)));
+
+        assertThat(broker.partition("ledger").view().highWatermark()).isEqualTo(60);
+    }
+
+    @Test
     void neitherAFailedStartNorAnUnusedPartitionIsADoubt() throws IOException {
         sixtyRecords(1, 2);
         broker.create("unused", 1, 2);

@@ -70,7 +70,13 @@ class ReplicaRepairTest {
 
     @BeforeEach
     void writeAndStop() throws IOException {
-        store = new SyncedAtOnce(root.resolve("of-nobody"), 1);
+        store =
+                new SyncedAtOnce(root.resolve("of-nobody"), 1) {
+                    @Override
+                    public boolean reportsReplicas() {
+                        return true;
+                    }
+                };
         Replica first = open(1);
         for (int i = 0; i < RECORDS; i++) {
             first.log.append(
@@ -117,7 +123,10 @@ class ReplicaRepairTest {
             int broker, PartitionId id, int leaderEpoch, long offset) {
         asked.add(broker);
         try {
-            return CompletableFuture.completedFuture(read(others.get(broker).log, offset));
+            long start = others.get(broker).log.view().logStartOffset();
+            return offset < start
+                    ? CompletableFuture.failedFuture(new PeerRecords.Deleted(broker, start))
+                    : CompletableFuture.completedFuture(read(others.get(broker).log, offset));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -324,6 +333,27 @@ class ReplicaRepairTest {
                         });
 
         assertThat(read).isEqualTo(written);
+    }
+
+    @Test
+    void damagedRecordsThatTheOtherReplicasHaveDeletedAreDeleted() throws IOException {
+        flip(segment(1, 0), 75, 3);
+        others.get(3).log.deleteRecordsBefore(5);
+        others.get(2).log.deleteRecordsBefore(5);
+        ReplicaRepair repair = startAgain();
+
+        repair.onUnreadable(damageAt(0));
+
+        assertThat(log.view().logStartOffset()).isEqualTo(5);
+    }
+
+    @Test
+    void aReplicaThatStillHasDeletedRecordsRepairsThem() throws IOException {
+        flip(segment(1, 0), 75, 3);
+        others.get(3).log.deleteRecordsBefore(5);
+        ReplicaRepair repair = startAgain();
+
+        assertThat(readAll(log, repair::onUnreadable)).isEqualTo(written);
     }
 
     private DamagedLogException damageAt(long offset) {

@@ -53,18 +53,30 @@ final class SimPeerRecords implements PeerRecords {
             int leaderEpoch,
             long offset,
             CompletableFuture<ByteBuffer> answer) {
-        ByteBuffer shown = show(peer.partitions(), id, leaderEpoch, offset);
-        if (shown != null) {
-            world.network().send(brokerId, localId, local, () -> answer.complete(shown));
+        try {
+            ByteBuffer shown = show(brokerId, peer.partitions(), id, leaderEpoch, offset);
+            if (shown != null) {
+                world.network().send(brokerId, localId, local, () -> answer.complete(shown));
+            }
+        } catch (Deleted deleted) {
+            world.network()
+                    .send(brokerId, localId, local, () -> answer.completeExceptionally(deleted));
         }
     }
 
     private static @Nullable ByteBuffer show(
-            @Nullable Partitions there, PartitionId id, int leaderEpoch, long offset) {
+            int brokerId,
+            @Nullable Partitions there,
+            PartitionId id,
+            int leaderEpoch,
+            long offset) {
         Partition partition = there == null ? null : there.find(id.topicId(), id.partition());
         PartitionView view = partition == null ? null : partition.view();
         if (partition == null || view == null || view.leaderEpoch() != leaderEpoch) {
             return null;
+        }
+        if (offset < view.log().logStartOffset()) {
+            throw new Deleted(brokerId, view.log().logStartOffset());
         }
         try {
             if (view.log().read(offset, BYTES_MAX, view.highWatermark(), true)

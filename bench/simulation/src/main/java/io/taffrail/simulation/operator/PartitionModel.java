@@ -33,8 +33,9 @@ final class PartitionModel {
     int unsyncedBroker = -1;
 
     /**
-     * Known limit: that broker was elected while every complete replica was down and not eligible.
-     * Nothing is checked from then on, and the operator deletes the topic.
+     * Known limit: that broker, or a longer log in its place, was elected while every complete
+     * replica was down and not eligible. Nothing is checked from then on, and the operator deletes
+     * the topic.
      */
     boolean isAbandoned;
 
@@ -85,10 +86,14 @@ final class PartitionModel {
     }
 
     void follow(PartitionImage next, IntPredicate isActive) {
+        boolean wasLastEligible =
+                image.isr().isEmpty()
+                        && image.elr().isEmpty()
+                        && image.lastKnownElr().equals(List.of(unsyncedBroker));
         isAbandoned |=
                 next.hasLeader()
                         && !image.hasLeader()
-                        && next.leader() == unsyncedBroker
+                        && (next.leader() == unsyncedBroker || wasLastEligible)
                         && completeReplicas.stream()
                                 .filter(id -> id != unsyncedBroker)
                                 .noneMatch(id -> image.isEligible(id) || isActive.test(id));

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whatever an operator does while the cluster fails, no record is lost and none returns. */
 class OperatorSimulationTest {
@@ -26,16 +26,33 @@ class OperatorSimulationTest {
                 .containsOnlyKeys(Action.values());
     }
 
-    /**
-     * In order: a revived key, a truncated segment that was compacted, a repair that never ended,
-     * the offsets of a deleted topic that kept its successor offline, a truncation that met damage,
-     * an abort behind damage, a gap that no other replica could fill, a damaged record that cost
-     * all later ones, damage before a truncated segment, a disk that failed at a start, and a new
-     * replica that discarded a complete log.
-     */
-    @ParameterizedTest
-    @ValueSource(longs = {41, 291, 3073, 3921, 4548, 12800, 101095, 103494, 201939, 205934, 208300})
-    void aSeedThatFoundAFaultPasses(long seed) {
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource({
+        "41, a revived key",
+        "291, a truncated segment that was compacted",
+        "3073, a repair that never ended",
+        "3921, offsets of a deleted topic kept its successor offline",
+        "4548, a truncation that met damage",
+        "12800, an abort behind damage",
+        "101095, a gap that no other replica could fill",
+        "103494, a damaged record cost all later ones",
+        "201939, damage before a truncated segment",
+        "205934, a disk failed at a start",
+        "208300, a new replica discarded a complete log",
+        "204984, a truncated closed segment cost all later ones",
+        "301558, a truncated closed segment cost all later ones",
+        "407422, a truncated closed segment without indexes",
+        "301095, a compacted batch was repaired in place",
+        "403615, a compacted batch was repaired in place",
+        "402046, only a replica that had deleted them could repair records",
+        "403117, damage before a truncation passed for a torn write",
+        "406068, the ISR shrank under an outdated minimum",
+        "406970, a compaction resumed in an emptied segment",
+        "407574, a longer log replaced the last eligible one after a power loss",
+        "409683, a log was salvaged before its doubt was durable",
+        "410653, a damaged abort marker",
+    })
+    void aSeedThatFoundAFaultPasses(long seed, String fault) {
         runSeeds(seed, 1);
     }
 

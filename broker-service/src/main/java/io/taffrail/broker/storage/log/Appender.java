@@ -334,7 +334,7 @@ final class Appender {
                 flush(results);
                 return refused;
             }
-            header.wrap(batch, 0);
+            state.noteCompaction(header.wrap(batch, 0));
             firstOffset = firstOffset < 0 ? header.baseOffset() : firstOffset;
             add(
                     0,

@@ -69,9 +69,12 @@ final class LogCut {
         }
     }
 
-    /** A batch that holds the offset goes as a whole, so its beginning is what counts. */
-    private long recoveryPointAfterCut(long offset) {
-        return Math.min(state.syncedOffset, segmentBefore(offset).baseOffset());
+    /**
+     * Where the batch that holds the offset begins, and no lower: after a crash, damage beyond the
+     * recovery point passes for a torn write, and all later records are dropped.
+     */
+    private long recoveryPointAfterCut(long offset) throws IOException {
+        return Math.min(state.syncedOffset, boundaryBefore(segmentBefore(offset), offset).offset());
     }
 
     private void cutSegments(long offset, long nowMs) throws IOException {

@@ -95,6 +95,7 @@ public final class LogRecovery {
                         && !isExplained;
         // The epochs may have been written after the log's start moved, and the start itself not.
         state.logStartOffset = Math.max(state.logStartOffset, state.epochs.startOffset());
+        state.compacted = start.compacted();
         if (start.isClean()) {
             trustSegments();
         } else {
@@ -103,7 +104,7 @@ public final class LogRecovery {
         long missing = start.isClean() ? 0 : Math.max(0, start.recoveryPoint() - state.endOffset);
         state.logStartOffset = Math.min(state.logStartOffset, state.endOffset);
         state.syncedStartOffset = state.logStartOffset;
-        state.compacted = start.compacted().cutTo(state.endOffset);
+        state.compacted = state.compacted.cutTo(state.endOffset);
         if (!epochsKnown || !state.epochs.covers(state.logStartOffset, state.endOffset)) {
             // Deleting records can come undone by a crash when its epochs do not.
             rebuildEpochs();
@@ -115,10 +116,12 @@ public final class LogRecovery {
         state.deleteSnapshotsOutside(
                 firstOffset,
                 start.isClean() ? state.endOffset : Math.max(firstOffset, start.recoveryPoint()));
-        long replayedFrom = new ProducerRecovery(state).rebuild(checkedFromOffset);
+        var producers = new ProducerRecovery(state);
+        long replayedFrom = producers.rebuild(checkedFromOffset);
         // Where a snapshot was missing, closing the log writes one.
         state.isTouched |= replayedFrom < state.endOffset;
-        state.abortedCheck = new AbortedCheck(Math.min(checkedFromOffset, state.endOffset));
+        long trustedFrom = producers.hasMetDamage() ? state.endOffset : checkedFromOffset;
+        state.abortedCheck = new AbortedCheck(Math.min(trustedFrom, state.endOffset));
         makeDurable();
         return new RecoveryReport(
                 directory,
@@ -195,17 +198,15 @@ public final class LogRecovery {
         for (int i = 0; i < state.segments.size(); i++) {
             Segment segment = state.segments.get(i);
             boolean isSealed = i + 1 < state.segments.size();
+            long nextBase = isSealed ? state.segments.get(i + 1).baseOffset() : Long.MAX_VALUE;
             // Only the sync after the roll makes a sealed segment's end and indexes durable, so the
             // recovery point must have gone beyond the roll, not just reached it.
-            boolean isDurable =
-                    isSealed && state.segments.get(i + 1).baseOffset() < start.recoveryPoint();
-            if (isDurable) {
-                end = state.segments.get(i + 1).baseOffset();
+            if (nextBase < start.recoveryPoint() || isTruncated(segment, nextBase)) {
+                end = nextBase;
                 rebuildMissingIndexes(segment, end);
                 continue;
             }
             checkedFromOffset = Math.min(checkedFromOffset, segment.baseOffset());
-            long nextBase = isSealed ? state.segments.get(i + 1).baseOffset() : Long.MAX_VALUE;
             end = checkTail(segment, nextBase);
             boolean isHole = isSealed && end < nextBase;
             if (isHole && end < start.recoveryPoint()) {
@@ -228,6 +229,15 @@ public final class LogRecovery {
         }
         state.endOffset = end;
         state.syncedOffset = Math.min(start.recoveryPoint(), end);
+    }
+
+    /** Whether all records of a closed segment were durable, and some are missing now. */
+    private boolean isTruncated(Segment segment, long nextBase) throws IOException {
+        if (nextBase != start.recoveryPoint()) {
+            return false;
+        }
+        segment.offsetIndex().file().dropZeroTail();
+        return segment.readableEndOffset() < nextBase;
     }
 
     /** Checks a segment from the recovery point on; gives the offset at which it ends. */
@@ -281,6 +291,7 @@ public final class LogRecovery {
             fault = mayBeTorn ? findFault(segment, scanner) : null;
             if (fault == null) {
                 end = header.nextOffset();
+                state.noteCompaction(header);
                 if (mayCut) {
                     state.epochs =
                             state.epochs.with(header.partitionLeaderEpoch(), header.baseOffset());
@@ -296,7 +307,10 @@ public final class LogRecovery {
         if (fault == null) {
             fault = scanner.fault();
         }
-        if (fault != null) {
+        if (!mayCut && scanner.isCutOff() && segment != state.active()) {
+            // Its first reader has it repaired. The later segments may exist nowhere else.
+            segment.keepPartialBatch(sizeBytes);
+        } else if (fault != null) {
             if (!mayCut || end < start.recoveryPoint()) {
                 throw new DamagedLogException(
                         segment.file().path(), segment.sizeBytes(), end, fault);

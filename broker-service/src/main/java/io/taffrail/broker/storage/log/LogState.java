@@ -12,6 +12,7 @@ import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.kernel.disk.AppendFile;
 import io.taffrail.kernel.disk.Disk;
 import io.taffrail.kernel.disk.DiskFullException;
+import io.taffrail.protocol.records.BatchHeader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -176,6 +177,13 @@ final class LogState {
     /** Whether compaction may have removed records, now or under an earlier policy. */
     boolean mayBeCompacted() {
         return config.isCompacted() || compacted.cleanOffset() > 0;
+    }
+
+    /** A batch that was copied from another replica may have been compacted there. */
+    void noteCompaction(BatchHeader batch) {
+        if (compacted.cleanOffset() == 0 && Compacted.hasChanged(batch)) {
+            compacted = Compacted.IN_PART;
+        }
     }
 
     LogView view() {

@@ -1,5 +1,6 @@
 package io.taffrail.broker.storage.log;
 
+import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.broker.storage.producer.ProducerEntry;
 import io.taffrail.broker.storage.producer.ProducerSnapshot;
@@ -9,11 +10,14 @@ import io.taffrail.broker.storage.segment.BatchScanner;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.TransactionMarker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out again which producers a log knows, after a start or a cut: from the newest snapshot
@@ -23,6 +27,11 @@ import java.util.TreeSet;
 final class ProducerRecovery {
 
     private final LogState state;
+
+    /** The producers reflect all batches before this offset. */
+    private long replayedUpTo;
+
+    private boolean hasMetDamage;
 
     ProducerRecovery(LogState state) {
         this.state = state;
@@ -53,35 +62,50 @@ final class ProducerRecovery {
                 }
             }
         }
-        long from = restore(snapshotOffsetMax);
-        replay(from, unsureFromOffset);
-        return from;
-    }
-
-    /** Takes the newest whole snapshot up to that offset; gives the one from which to read on. */
-    private long restore(long offsetMax) throws IOException {
+        NavigableSet<Long> snapshots = snapshots();
         // Not the log start offset: it may lie inside a transaction, or inside one of its batches.
-        long from = state.segments.get(0).baseOffset();
-        var snapshots = new TreeSet<Long>();
-        for (String name : state.disk.list(state.directory)) {
-            long offset = LogFiles.offsetOf(name, LogFiles.SNAPSHOT);
-            // What lies between an older one and the log cannot be read any more.
-            boolean isWithin = state.segments.get(0).baseOffset() <= offset && offset <= offsetMax;
-            if (isWithin) {
-                snapshots.add(offset);
+        replayedUpTo = state.segments.getFirst().baseOffset();
+        restore(snapshots.subSet(replayedUpTo, true, snapshotOffsetMax, true).descendingSet());
+        long from = replayedUpTo;
+        while (true) {
+            try {
+                replay(unsureFromOffset);
+                return from;
+            } catch (DamagedLogException damage) {
+                hasMetDamage = true;
+                if (!restore(snapshots.subSet(replayedUpTo, false, state.endOffset, true))) {
+                    throw damage;
+                }
             }
         }
+    }
+
+    /** Whether batches were skipped or unreadable, so that the rebuilt indexes may be wrong. */
+    boolean hasMetDamage() {
+        return hasMetDamage;
+    }
+
+    private NavigableSet<Long> snapshots() throws IOException {
+        var snapshots = new TreeSet<Long>();
+        for (String name : state.disk.list(state.directory)) {
+            snapshots.add(LogFiles.offsetOf(name, LogFiles.SNAPSHOT));
+        }
+        return snapshots;
+    }
+
+    /** Takes the first of the snapshots that is intact; false if none is. */
+    private boolean restore(Iterable<Long> snapshots) throws IOException {
         state.producers.clear();
-        for (long offset : snapshots.descendingSet()) {
+        for (long offset : snapshots) {
             Path path = LogFiles.path(state.directory, offset, LogFiles.SNAPSHOT);
             if (ProducerSnapshot.read(state.disk, path, state.producers)) {
-                from = offset;
+                replayedUpTo = offset;
                 endWhatWasCompacted(offset);
-                break;
+                return true;
             }
             state.disk.delete(path);
         }
-        return from;
+        return false;
     }
 
     /**
@@ -100,11 +124,11 @@ final class ProducerRecovery {
                 from = Math.min(from, Math.max(entry.txnFirstOffset(), state.logStartOffset));
             }
         }
-        for (Segment segment : state.segments) {
-            if (open.isEmpty() || segment.baseOffset() >= snapshotOffset) {
-                break;
+        for (int i = 0; i < state.segments.size() && !open.isEmpty(); i++) {
+            long to = Math.min(endOffsetOf(i), snapshotOffset);
+            if (from < to && state.segments.get(i).baseOffset() < to) {
+                keepWithRecords(state.segments.get(i), from, to, open);
             }
-            keepWithRecords(segment, from, snapshotOffset, open);
         }
         open.values().forEach(entry -> state.producers.put(entry.ended()));
     }
@@ -113,7 +137,9 @@ final class ProducerRecovery {
             Segment segment, long from, long to, Map<Long, ProducerEntry> open) throws IOException {
         BatchScanner scanner = segment.scanFrom(from, segment.sizeBytes());
         BatchHeader header = scanner.header();
-        while (!open.isEmpty() && scanner.next() && header.baseOffset() < to) {
+        long next = segment.baseOffset();
+        while (!open.isEmpty() && next < to && scanner.next()) {
+            next = header.nextOffset();
             ProducerEntry entry = open.get(header.producerId());
             boolean isOfOpen =
                     entry != null
@@ -125,18 +151,32 @@ final class ProducerRecovery {
                 open.remove(header.producerId());
             }
         }
-        scanner.throwIfFaulty();
+        if (next < to) {
+            // The rest is damaged, and a repair may bring back records of these transactions.
+            open.values().removeIf(entry -> entry.txnFirstOffset() < to);
+        }
     }
 
-    private void replay(long from, long unsureFromOffset) throws IOException {
+    private long endOffsetOf(int slot) {
+        return slot + 1 == state.segments.size()
+                ? state.endOffset
+                : state.segments.get(slot + 1).baseOffset();
+    }
+
+    private void replay(long unsureFromOffset) throws IOException {
         for (int i = 0; i < state.segments.size(); i++) {
-            boolean isLast = i + 1 == state.segments.size();
             Segment segment = state.segments.get(i);
-            long end = isLast ? state.endOffset : state.segments.get(i + 1).baseOffset();
-            if (end <= from) {
+            if (endOffsetOf(i) <= replayedUpTo) {
                 continue;
             }
-            replay(segment, from, segment.baseOffset() >= unsureFromOffset);
+            replay(segment, endOffsetOf(i), segment.baseOffset() >= unsureFromOffset);
+            if (replayedUpTo < endOffsetOf(i)) {
+                throw new DamagedLogException(
+                        segment.file().path(),
+                        segment.sizeBytes(),
+                        replayedUpTo,
+                        "the segment ends early");
+            }
             AbortedIndex aborted = segment.aborted();
             if (aborted != null && segment.baseOffset() >= unsureFromOffset) {
                 aborted.file().trim();
@@ -144,21 +184,23 @@ final class ProducerRecovery {
         }
     }
 
-    private void replay(Segment segment, long from, boolean isUnsure) throws IOException {
+    private void replay(Segment segment, long endOffset, boolean isUnsure) throws IOException {
+        long from = replayedUpTo;
         // No batch of the file was appended later.
         long appendMs = segment.lastModifiedMs();
         BatchScanner scanner = segment.scanFrom(from, segment.sizeBytes());
         BatchHeader header = scanner.header();
         while (scanner.next()) {
+            replayedUpTo = Math.clamp(header.nextOffset(), from, endOffset);
             if (header.baseOffset() < from || !header.hasProducerId()) {
                 continue;
             }
-            if (!header.isControl() && header.baseOffset() < state.compacted.cleanOffset()) {
+            if (!header.isControl() && header.baseOffset() < state.compacted.endedBeforeOffset()) {
                 // Only what has ended is compacted, and its marker need not be there any more.
                 state.producers.updateEnded(header, appendMs);
             } else {
                 AbortedTransaction aborted =
-                        state.producers.update(header, scanner.marker(), appendMs);
+                        state.producers.update(header, markerOf(scanner), appendMs);
                 if (aborted != null && isUnsure) {
                     add(segment, aborted);
                 }
@@ -168,6 +210,17 @@ final class ProducerRecovery {
             state.producers.transactions().forgetEnds();
         }
         scanner.throwIfFaulty();
+    }
+
+    /** A damaged marker still ends its transaction; readers learn the outcome after the repair. */
+    private @Nullable TransactionMarker markerOf(BatchScanner scanner) throws IOException {
+        try {
+            return scanner.marker();
+        } catch (DamagedLogException e) {
+            hasMetDamage = true;
+            ProducerEntry entry = state.producers.entryOf(scanner.header().producerId());
+            return entry == null ? null : new TransactionMarker(false, entry.coordinatorEpoch());
+        }
     }
 
     private void add(Segment segment, AbortedTransaction aborted) throws IOException {

@@ -1,6 +1,7 @@
 package io.taffrail.broker.storage.log;
 
 import io.taffrail.broker.storage.log.Inspection.Finding;
+import io.taffrail.broker.storage.read.Compacted;
 import io.taffrail.broker.storage.segment.BatchVerifier;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.protocol.records.BatchHeader;
@@ -12,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Finds damaged batches in a segment and writes them again where they lie. What is replicated is
  * the same, byte for byte, on every replica until it is compacted, so another one's batch fits
  * exactly; nothing else of the log is touched, and a crash in between leaves damage that is found
- * again. Replicas compact by themselves, so a batch of a compacted log is taken only where the next
- * one begins behind it.
+ * again. Replicas compact independently, so a batch that either side may have compacted is taken
+ * only if it is shown to be the same.
  *
  * <p>Lives on the loop that owns the log.
  */
@@ -100,25 +101,38 @@ final class SegmentRepair {
                         && sizeBytes <= batches.remaining()
                         && at.position() + sizeBytes <= segment.sizeBytes()
                         && header.isCrcValid();
-        if (!isFit) {
+        if (!isFit || !isSameBatch(segment, at.position())) {
             return null;
         }
-        long nextOffset = header.nextOffset();
-        if (state.mayBeCompacted() && !isFollowed(segment, at.position() + sizeBytes, nextOffset)) {
-            return null;
-        }
+        // A running compaction has looked for aborted transactions only up to the damage.
+        state.generation.incrementAndGet();
         segment.file().overwrite(batches.slice(start, sizeBytes), at.position());
-        return at.found(at.position() + sizeBytes, nextOffset, Finding.MORE);
+        return at.found(at.position() + sizeBytes, header.nextOffset(), Finding.MORE);
+    }
+
+    /** Whether the batch in {@link #header} is the one that was written at that position. */
+    private boolean isSameBatch(Segment segment, long position) throws IOException {
+        if (headerAt(segment, position).crc() == header.crc()) {
+            return true;
+        }
+        return !Compacted.hasChanged(header)
+                && (!state.mayBeCompacted()
+                        || isFollowed(
+                                segment, position + header.sizeInBytes(), header.nextOffset()));
+    }
+
+    private static BatchHeader headerAt(Segment segment, long position) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(BatchHeader.SIZE_BYTES);
+        segment.file().read(bytes, position);
+        return new BatchHeader().wrap(bytes, 0);
     }
 
     /** Whether the log goes on there with that offset. */
     private boolean isFollowed(Segment segment, long position, long offset) throws IOException {
-        if (position < segment.sizeBytes()) {
-            ByteBuffer next = ByteBuffer.allocate(BatchHeader.SIZE_BYTES);
-            segment.file().read(next, position);
-            return new BatchHeader().wrap(next, 0).baseOffset() == offset;
-        }
-        return offset == endOffsetOf(segment);
+        return offset
+                == (position < segment.sizeBytes()
+                        ? headerAt(segment, position).baseOffset()
+                        : endOffsetOf(segment));
     }
 
     /** Makes the repaired batches durable at once: no client waits for that. */

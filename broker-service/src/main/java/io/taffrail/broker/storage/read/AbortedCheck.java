@@ -138,10 +138,8 @@ public final class AbortedCheck {
         return open.isEmpty() ? trackedUpTo : open.firstEntry().getValue();
     }
 
-    /** Compaction has left no aborted record before it. */
     private static long cleanOffset(LogView view) {
-        long offset = view.compacted().cleanOffset();
-        return offset == Compacted.IN_PART.cleanOffset() ? 0 : offset;
+        return view.compacted().endedBeforeOffset();
     }
 
     private static boolean agree(

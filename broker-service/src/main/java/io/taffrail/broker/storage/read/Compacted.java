@@ -1,5 +1,7 @@
 package io.taffrail.broker.storage.read;
 
+import io.taffrail.protocol.records.BatchHeader;
+
 /**
  * What compactions have done to a log.
  *
@@ -17,5 +19,15 @@ public record Compacted(long cleanOffset, long endedMs, long savedBytes) {
     /** The log was cut there: what comes behind it now has been through none. */
     public Compacted cutTo(long offset) {
         return offset < cleanOffset ? new Compacted(offset, endedMs, savedBytes) : this;
+    }
+
+    /** No record before this offset belongs to an open or aborted transaction. */
+    public long endedBeforeOffset() {
+        return cleanOffset == IN_PART.cleanOffset ? 0 : cleanOffset;
+    }
+
+    /** Whether a compaction has rewritten the batch, so that replicas may differ in it. */
+    public static boolean hasChanged(BatchHeader batch) {
+        return batch.recordCount() <= batch.lastOffsetDelta() || batch.hasDeleteHorizon();
     }
 }

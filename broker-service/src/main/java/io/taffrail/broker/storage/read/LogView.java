@@ -339,7 +339,12 @@ public final class LogView {
         for (int slot = slotOf(Math.max(fromOffset, logStartOffset));
                 slot + 1 < segments.length;
                 slot++) {
-            segments[slot].checkEnd(endOffsetOf(slot));
+            Segment segment = segments[slot];
+            long end = segment.readableEndOffset();
+            if (end < endOffsetOf(slot)) {
+                throw new DamagedLogException(
+                        segment.file().path(), segment.sizeBytes(), end, "the segment ends early");
+            }
         }
     }
 

@@ -26,6 +26,7 @@ public final class BatchScanner {
     private long nextPosition;
     private long offsetMin;
     private @Nullable String fault;
+    private boolean isCutOff;
 
     /**
      * @param offsetMin no batch from here on may start before this offset
@@ -46,6 +47,7 @@ public final class BatchScanner {
             return false;
         }
         if (left < BatchHeader.SIZE_BYTES) {
+            isCutOff = true;
             return faulty("only " + left + " bytes are left, less than a header");
         }
         long at = position - chunkPosition;
@@ -66,6 +68,7 @@ public final class BatchScanner {
         }
         if (length < BatchHeader.SIZE_BYTES - BatchHeader.PREFIX_BYTES
                 || length > left - BatchHeader.PREFIX_BYTES) {
+            isCutOff = length > 0;
             return faulty("length " + length + " does not fit the " + left + " bytes that follow");
         }
         if (header.baseOffset() < offsetMin || header.lastOffsetDelta() < 0) {
@@ -99,14 +102,25 @@ public final class BatchScanner {
         return header;
     }
 
-    /** The marker in the current batch, or null when it has none. */
+    /**
+     * The marker in the current batch, or null when it has none.
+     *
+     * @throws DamagedLogException when its checksum does not match
+     */
     public @Nullable TransactionMarker marker() throws IOException {
         if (!header.isControl()) {
             return null;
         }
         ByteBuffer batch = ByteBuffer.allocate(header.sizeInBytes());
         file.read(batch, position);
-        return TransactionMarker.in(batch.flip(), 0);
+        if (!new BatchHeader().wrap(batch.flip(), 0).isCrcValid()) {
+            throw new DamagedLogException(
+                    file.path(),
+                    position,
+                    header.baseOffset(),
+                    "the marker's checksum does not match");
+        }
+        return TransactionMarker.in(batch, 0);
     }
 
     public long position() {
@@ -120,6 +134,11 @@ public final class BatchScanner {
     /** Why the walk stopped before the end, or null. */
     public @Nullable String fault() {
         return fault;
+    }
+
+    /** Whether the fault is that the bytes end inside a batch. */
+    public boolean isCutOff() {
+        return isCutOff;
     }
 
     /** Stops a reader at a fault, naming the place. */

@@ -1,6 +1,5 @@
 package io.taffrail.broker.storage.segment;
 
-import io.taffrail.broker.storage.DamagedLogException;
 import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.kernel.disk.AppendFile;
 import io.taffrail.kernel.disk.Disk;
@@ -279,16 +278,19 @@ public final class Segment {
         return scanAt(offsetIndex.positionAtOrBefore(offset), offset, endPosition);
     }
 
-    /** Throws unless the batches reach that offset. */
-    public void checkEnd(long endOffset) throws IOException {
-        BatchScanner scanner = scanFrom(endOffset - 1, sizeBytes);
+    /** Where the readable batches end. */
+    public long readableEndOffset() throws IOException {
+        BatchScanner scanner = scanFrom(Long.MAX_VALUE, sizeBytes);
         long end = baseOffset;
         while (scanner.next()) {
             end = scanner.header().nextOffset();
         }
-        if (end < endOffset) {
-            throw new DamagedLogException(file().path(), sizeBytes, end, "the segment ends early");
-        }
+        return end;
+    }
+
+    /** After {@link #startOver}: the file has that size, although it ends inside a batch. */
+    public void keepPartialBatch(long fileBytes) {
+        sizeBytes = fileBytes;
     }
 
     /** An offset behind all batches before that byte, or -1 when only the end is known to be. */

@@ -38,10 +38,13 @@ public final class SegmentBatches {
         this.nextOffset = segment.baseOffset();
         if (fromOffset > segment.baseOffset()) {
             BatchScanner scanner = segment.scanFrom(fromOffset, endPosition);
-            while (scanner.next() && scanner.header().lastOffset() < fromOffset) {
-                // Walks to the batch that holds the offset.
-            }
-            scanner.throwIfFaulty();
+            do {
+                if (!scanner.next()) {
+                    scanner.throwIfFaulty();
+                    throw damaged(endPosition, "no batch reaches offset " + fromOffset);
+                }
+                nextOffset = scanner.header().nextOffset();
+            } while (nextOffset <= fromOffset);
             bufferPosition = scanner.position();
             nextOffset = scanner.header().baseOffset();
         }

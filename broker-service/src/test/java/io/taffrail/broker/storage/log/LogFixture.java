@@ -30,6 +30,7 @@ public final class LogFixture {
     public LogConfig config = LogConfig.DEFAULT;
     public long recoveryPoint;
     long logStartOffset;
+    Compacted compacted = Compacted.NEVER;
     public PartitionLog log;
 
     public LogFixture(Path directory) {
@@ -52,7 +53,7 @@ public final class LogFixture {
                         config,
                         recoveryPoint,
                         logStartOffset,
-                        Compacted.NEVER,
+                        compacted,
                         isClean,
                         new BeforeCut() {
                             @Override
