@@ -67,6 +67,10 @@ final class FetchHandler implements ApiHandler {
             // Here and not where it is read: what has not changed in a session is not looked at.
             partitions.fetchedBy(reader.replicaId());
         }
+        if (request.topics().isEmpty() && request.sessionId() == FetchSessions.NO_SESSION) {
+            // A gateway wants to add partitions to the fetch that waits on this connection.
+            exchange.interruptEarlier();
+        }
         boolean byId = exchange.version() >= TOPIC_IDS_FROM;
         Map<Key, FetchPartition> asked = asked(request, byId);
         FetchSessions.Lookup lookup =

@@ -101,6 +101,7 @@ final class Fetching {
             return;
         }
         timeout = schedule(this::onTimeout, remainingMs());
+        exchange.onInterrupt(this::onTimeout);
         lookAgainWhenAllowed(outcome);
     }
 

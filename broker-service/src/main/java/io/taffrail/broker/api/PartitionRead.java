@@ -134,9 +134,16 @@ final class PartitionRead {
         }
         EpochEnd leaders =
                 ReplicaRead.divergence(view, asked.lastFetchedEpoch(), asked.fetchOffset());
-        return leaders == null
-                ? slice(data, partition, view, asked, maxBytes, by.bound(view), minOneBatch, by)
-                : diverge(data, leaders);
+        if (leaders != null) {
+            return diverge(data, leaders);
+        }
+        slice(data, partition, view, asked, maxBytes, by.bound(view), minOneBatch, by);
+        // The previous leader may have acknowledged more, so this is not known to be the end.
+        boolean isEndUnknown =
+                !view.isSettled()
+                        && data.errorCode() == Errors.NONE.code()
+                        && data.records().sizeInBytes() == 0;
+        return isEndUnknown ? empty(asked) : data;
     }
 
     private PartitionData slice(

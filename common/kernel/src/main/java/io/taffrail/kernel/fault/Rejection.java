@@ -104,5 +104,78 @@ public enum Rejection {
     UNRELEASED_INSTANCE_ID,
     UNSUPPORTED_ASSIGNOR,
     STALE_MEMBER_EPOCH,
-    INVALID_REGULAR_EXPRESSION
+    INVALID_REGULAR_EXPRESSION;
+
+    /**
+     * Whether the same request may succeed later. These are Kafka's retriable errors, except
+     * CORRUPT_MESSAGE: a broker uses it for damage that no replica can repair.
+     */
+    public boolean isRetriable() {
+        return switch (this) {
+            case UNKNOWN_TOPIC_OR_PARTITION,
+                    UNKNOWN_TOPIC_ID,
+                    INCONSISTENT_TOPIC_ID,
+                    LEADER_NOT_AVAILABLE,
+                    NOT_LEADER_OR_FOLLOWER,
+                    FENCED_LEADER_EPOCH,
+                    UNKNOWN_LEADER_EPOCH,
+                    OFFSET_NOT_AVAILABLE,
+                    REQUEST_TIMED_OUT,
+                    NETWORK_EXCEPTION,
+                    KAFKA_STORAGE_ERROR,
+                    NOT_ENOUGH_REPLICAS,
+                    NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+                    NOT_CONTROLLER,
+                    NOT_COORDINATOR,
+                    COORDINATOR_NOT_AVAILABLE,
+                    COORDINATOR_LOAD_IN_PROGRESS,
+                    CONCURRENT_TRANSACTIONS,
+                    UNSTABLE_OFFSET_COMMIT,
+                    THROTTLING_QUOTA_EXCEEDED,
+                    FETCH_SESSION_ID_NOT_FOUND,
+                    INVALID_FETCH_SESSION_EPOCH,
+                    ELIGIBLE_LEADERS_NOT_AVAILABLE,
+                    PREFERRED_LEADER_NOT_AVAILABLE,
+                    ELECTION_NOT_NEEDED ->
+                    true;
+            default -> false;
+        };
+    }
+
+    /** Whether the topic or partition does not exist. A writer waits for it; a reader ends. */
+    public boolean isUnknownTopic() {
+        return this == UNKNOWN_TOPIC_OR_PARTITION || this == UNKNOWN_TOPIC_ID;
+    }
+
+    /**
+     * Whether the broker rejects the content of a batch, so that the batch can never be appended.
+     */
+    public boolean isInvalidBatch() {
+        return switch (this) {
+            case INVALID_RECORD,
+                    INVALID_TIMESTAMP,
+                    CORRUPT_MESSAGE,
+                    MESSAGE_TOO_LARGE,
+                    RECORD_LIST_TOO_LARGE ->
+                    true;
+            default -> false;
+        };
+    }
+
+    /**
+     * Whether the broker's state of the producer does not match the epoch or sequence of a batch.
+     */
+    public boolean isProducerMismatch() {
+        return this == OUT_OF_ORDER_SEQUENCE_NUMBER
+                || this == UNKNOWN_PRODUCER_ID
+                || this == INVALID_PRODUCER_EPOCH;
+    }
+
+    /** Whether a batch may be in the log although its produce request failed with this error. */
+    public boolean mayHaveAppended() {
+        return switch (this) {
+            case LEADER_NOT_AVAILABLE, NOT_ENOUGH_REPLICAS, TOPIC_AUTHORIZATION_FAILED -> false;
+            default -> !isInvalidBatch() && !isProducerMismatch();
+        };
+    }
 }

@@ -18,6 +18,7 @@ import io.taffrail.protocol.wire.Requester;
 import io.taffrail.protocol.wire.Transport;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -190,6 +191,11 @@ public final class NodeClient implements AutoCloseable {
                 .computeIfAbsent(new Lane(address, lane), this::open)
                 .sendUnanswered(request, timeoutMs, written);
         return written.thenAccept(sent -> {});
+    }
+
+    /** One of the client's threads, for state that its responses change. Tasks must not block. */
+    public ScheduledExecutorService eventLoop() {
+        return group.next();
     }
 
     private static NodeUnavailable closed(NodeAddress address) {

@@ -3,7 +3,6 @@ package io.taffrail.protocol.errors;
 import io.taffrail.kernel.fault.Rejection;
 import java.util.EnumMap;
 import java.util.Map;
-import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +32,6 @@ public final class ErrorTable {
             return null;
         }
         return BY_ERROR.getOrDefault(error, Rejection.UNKNOWN_SERVER_ERROR);
-    }
-
-    /** Whether a client may send the same request again and hope. */
-    public static boolean isRetriable(Rejection rejection) {
-        return error(rejection).exception() instanceof RetriableException;
     }
 
     private static Map<Rejection, Errors> table() {

@@ -66,6 +66,15 @@ public final class BatchHeader {
         return this;
     }
 
+    /** Wraps the batch at that position; false when there is none, or only its beginning. */
+    public boolean wrapIfWhole(ByteBuffer bytes, int at) {
+        if (bytes.limit() - at < SIZE_BYTES) {
+            return false;
+        }
+        int sizeBytes = wrap(bytes, at).sizeInBytes();
+        return sizeBytes >= SIZE_BYTES && sizeBytes <= bytes.limit() - at;
+    }
+
     public int position() {
         return position;
     }

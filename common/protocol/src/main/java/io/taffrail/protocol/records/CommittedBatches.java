@@ -36,7 +36,7 @@ public final class CommittedBatches {
         var header = new BatchHeader();
         int begun = 0;
         int at = fetched.position();
-        while (isWhole(header, fetched, at)) {
+        while (header.wrapIfWhole(fetched, at)) {
             while (begun < inOrder.size()
                     && inOrder.get(begun).firstOffset() <= header.lastOffset()) {
                 producers.add(inOrder.get(begun++).producerId());
@@ -53,13 +53,5 @@ public final class CommittedBatches {
             at += header.sizeInBytes();
         }
         return committed.put(fetched.slice(at, fetched.limit() - at)).flip();
-    }
-
-    private static boolean isWhole(BatchHeader header, ByteBuffer bytes, int at) {
-        if (bytes.limit() - at < BatchHeader.SIZE_BYTES) {
-            return false;
-        }
-        int sizeBytes = header.wrap(bytes, at).sizeInBytes();
-        return sizeBytes >= BatchHeader.SIZE_BYTES && sizeBytes <= bytes.limit() - at;
     }
 }

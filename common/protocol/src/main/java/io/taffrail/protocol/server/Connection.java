@@ -175,6 +175,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    List<Exchange> unanswered() {
+        return List.copyOf(unanswered);
+    }
+
     /** Closes the connection; the reason was told, or is none of our business. On the loop. */
     void end() {
         refused = true;

@@ -45,6 +45,7 @@ public final class Exchange {
     // Owned by the connection's event loop.
     private boolean done;
     private @Nullable ApiMessage response;
+    private @Nullable Runnable onInterrupt;
 
     Exchange(
             Connection connection,
@@ -219,6 +220,20 @@ public final class Exchange {
     /** Calls back once when the connection has closed. */
     public void onDisconnect(Runnable action) {
         connection.onClose(action);
+    }
+
+    /** For a request that waits: how to respond early. On the event loop. */
+    public void onInterrupt(Runnable respondNow) {
+        onInterrupt = respondNow;
+    }
+
+    /** Ends the wait of the earlier requests of this connection. On the event loop. */
+    public void interruptEarlier() {
+        for (Exchange earlier : connection.unanswered()) {
+            if (earlier.onInterrupt != null) {
+                earlier.attempt(earlier.onInterrupt);
+            }
+        }
     }
 
     /** Answers; the response leaves when all earlier requests of the connection have theirs. */

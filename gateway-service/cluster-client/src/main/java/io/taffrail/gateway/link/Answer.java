@@ -2,6 +2,8 @@ package io.taffrail.gateway.link;
 
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** What another node said: a value, or a refusal. A future of one never fails by exception. */
@@ -26,9 +28,30 @@ public sealed interface Answer<T> {
     }
 
     default <R> Answer<R> map(Function<T, R> change) {
+        return flatMap(value -> of(change.apply(value)));
+    }
+
+    default <R> Answer<R> flatMap(Function<T, Answer<R>> next) {
+        return fold(next, Answer::refused);
+    }
+
+    /** As {@link #flatMap}, for a step that is another request. */
+    default <R> CompletableFuture<Answer<R>> thenRequest(
+            Function<T, CompletableFuture<Answer<R>>> next) {
+        return fold(next, why -> CompletableFuture.completedFuture(refused(why)));
+    }
+
+    default <R> R fold(Function<T, R> onValue, Function<Rejected, R> onRejected) {
         return switch (this) {
-            case Given<T> given -> new Given<>(change.apply(given.value()));
-            case Refused<T> refused -> new Refused<>(refused.rejected());
+            case Given<T>(T value) -> onValue.apply(value);
+            case Refused<T>(Rejected why) -> onRejected.apply(why);
         };
+    }
+
+    default void accept(Consumer<T> onValue, Consumer<Rejected> onRejected) {
+        switch (this) {
+            case Given<T>(T value) -> onValue.accept(value);
+            case Refused<T>(Rejected why) -> onRejected.accept(why);
+        }
     }
 }

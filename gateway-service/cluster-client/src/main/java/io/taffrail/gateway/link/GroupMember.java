@@ -229,7 +229,7 @@ public final class GroupMember {
     }
 
     private void refused(Heartbeat asked, Rejected why) {
-        if (passesBy(why)) {
+        if (isRetriable(why)) {
             beatIn(RETRY_MS);
         } else if (isUnknown(asked, why)) {
             rejoin();
@@ -256,21 +256,9 @@ public final class GroupMember {
         };
     }
 
-    /**
-     * Whether the same question may be answered a moment later, by this coordinator or the next.
-     */
-    public static boolean passesBy(Rejected why) {
-        return switch (why.reason()) {
-            case COORDINATOR_LOAD_IN_PROGRESS,
-                    UNKNOWN_TOPIC_ID,
-                    COORDINATOR_NOT_AVAILABLE,
-                    NOT_COORDINATOR,
-                    NETWORK_EXCEPTION,
-                    REQUEST_TIMED_OUT,
-                    UNKNOWN_SERVER_ERROR ->
-                    true;
-            default -> false;
-        };
+    /** A coordinator reports a failed write to its log as UNKNOWN_SERVER_ERROR. */
+    public static boolean isRetriable(Rejected why) {
+        return why.reason().isRetriable() || why.reason() == Rejection.UNKNOWN_SERVER_ERROR;
     }
 
     /** The coordinator counts on us no more: what we had may be another's. */

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.link;
 
+import io.taffrail.kernel.runtime.Sleeper;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -45,5 +46,10 @@ record IsolatedReader(PartitionReader reader, Isolation isolation) implements Pa
     @Override
     public PartitionReader of(Isolation other) {
         return other == isolation ? this : reader.of(other);
+    }
+
+    @Override
+    public Sleeper sleeper() {
+        return reader.sleeper();
     }
 }

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.link;
 
+import io.taffrail.kernel.runtime.Sleeper;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,7 +23,8 @@ public interface PartitionReader {
 
     /**
      * Waits until there is something at that offset, at most {@code maxWaitMs}, and reads whole
-     * batches from the one that contains the offset.
+     * batches from the one that contains the offset. Use a {@link ReadCursor}, which interprets the
+     * result.
      */
     CompletableFuture<Answer<Fetched>> fetch(
             TopicPartition partition, long offset, int maxBytes, int maxWaitMs);
@@ -78,6 +80,11 @@ public interface PartitionReader {
         return all;
     }
 
+    /** How blocking readers wait before they retry. */
+    default Sleeper sleeper() {
+        return Sleeper.SYSTEM;
+    }
+
     /** The same logs, as that isolation sees them in every answer. */
     default PartitionReader of(Isolation isolation) {
         return new IsolatedReader(this, isolation);
@@ -96,14 +103,6 @@ public interface PartitionReader {
         /** For a reader that sees everything. */
         public Fetched(ByteBuffer batches, long highWatermark, long logStartOffset) {
             this(batches, highWatermark, logStartOffset, highWatermark);
-        }
-
-        /**
-         * Whether there are only empty offsets from that one, which was asked for, to the end.
-         * Compaction leaves them where it removes the last records of a segment.
-         */
-        public boolean isEmptyFrom(long offset) {
-            return !batches.hasRemaining() && endOffset > offset;
         }
     }
 }

@@ -276,7 +276,7 @@ public final class GroupSubscription implements GroupMember.Listener {
                             !isOver && partitions.stream().allMatch(assigned::containsKey);
                     if (isMember
                             && answer instanceof Answer.Refused<Committed> refused
-                            && GroupMember.passesBy(refused.rejected())) {
+                            && GroupMember.isRetriable(refused.rejected())) {
                         services.loop()
                                 .schedule(RETRY_MS, () -> commitBeforeLettingGo(partitions, letGo));
                         return;

@@ -284,7 +284,7 @@ public final class PullConsumer {
                 return;
             }
             boolean isLate = services.clock().nanoTime() - beginNs >= COMMIT_NS;
-            if (isLate || !mayPass(refused.rejected())) {
+            if (isLate || !isRetriable(refused.rejected())) {
                 throw PullRefused.by(refused.rejected());
             }
             LockSupport.parkNanos(RETRY_NS);
@@ -301,17 +301,12 @@ public final class PullConsumer {
         return now == null ? PullSource.assigned(services, options, group, Set.of(), wake) : now;
     }
 
-    private static boolean mayPass(Rejected why) {
-        return switch (why.reason()) {
-            case STALE_MEMBER_EPOCH,
-                    COORDINATOR_LOAD_IN_PROGRESS,
-                    COORDINATOR_NOT_AVAILABLE,
-                    NOT_COORDINATOR,
-                    NETWORK_EXCEPTION,
-                    UNKNOWN_MEMBER_ID ->
-                    true;
-            default -> false;
-        };
+    /** A member that is rebalancing commits again under its next epoch. */
+    private static boolean isRetriable(Rejected why) {
+        Rejection reason = why.reason();
+        return (reason.isRetriable() && !reason.isUnknownTopic())
+                || reason == Rejection.STALE_MEMBER_EPOCH
+                || reason == Rejection.UNKNOWN_MEMBER_ID;
     }
 
     /** What the group has committed of these. */

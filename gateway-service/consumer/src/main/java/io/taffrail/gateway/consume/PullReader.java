@@ -1,8 +1,8 @@
 package io.taffrail.gateway.consume;
 
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.FetchedChunk;
@@ -47,7 +47,7 @@ final class PullReader {
     private int turn;
 
     /** A fetch in flight, or one whose answer was not used yet. */
-    private record Probe(long position, CompletableFuture<Answer<Fetched>> answer) {}
+    private record Probe(long position, CompletableFuture<Read> answer) {}
 
     /**
      * @param schemas that the records may have
@@ -101,7 +101,10 @@ final class PullReader {
     }
 
     private Probe probe(TopicPartition partition, long position, int waitMs) {
-        var probe = new Probe(position, reader.fetch(partition, position, PROBE_BYTES, waitMs));
+        var probe =
+                new Probe(
+                        position,
+                        new ReadCursor(reader, partition, position).read(PROBE_BYTES, waitMs));
         probes.put(partition, probe);
         return probe;
     }
@@ -130,34 +133,27 @@ final class PullReader {
             PullGathering gathering,
             Consumer<TopicPartition> onOutOfRange) {
         long position = probe.position();
-        CompletableFuture<Answer<Fetched>> answer = probe.answer();
-        while (true) {
-            switch (answer.join()) {
-                case Answer.Refused<Fetched> refused -> {
-                    if (refused.rejected().reason() == Rejection.OFFSET_OUT_OF_RANGE) {
-                        onOutOfRange.accept(partition);
-                    } else {
-                        quietSinceNs.put(partition, nanoTime.getAsLong());
-                        gathering.fail(partition, refused.rejected());
-                    }
-                    return;
-                }
-                case Answer.Given<Fetched> given -> {
-                    try {
-                        var chunk = FetchedChunk.read(partition, given.value(), position, schemas);
-                        long next = gathering.add(chunk, position, Long.MAX_VALUE);
-                        boolean isAtEnd = next == position || next >= chunk.endOffset();
-                        if (isAtEnd || gathering.isFull()) {
-                            return;
-                        }
-                        position = next;
-                    } catch (CorruptBatchException e) {
-                        gathering.fail(partition, corrupt(e, position));
-                        return;
-                    }
-                }
+        Read read = probe.answer().join();
+        while (read instanceof Read.Records records) {
+            try {
+                position =
+                        gathering.add(FetchedChunk.of(records, schemas), position, Long.MAX_VALUE);
+            } catch (CorruptBatchException e) {
+                gathering.fail(partition, corrupt(e, position));
+                return;
             }
-            answer = reader.fetch(partition, position, FETCH_BYTES, 0);
+            if (position == records.fromOffset()
+                    || position >= records.fetched().endOffset()
+                    || gathering.isFull()) {
+                return;
+            }
+            read = new ReadCursor(reader, partition, position).read(FETCH_BYTES, 0).join();
+        }
+        if (read instanceof Read.OutOfRange) {
+            onOutOfRange.accept(partition);
+        } else if (read instanceof Read.Failure failure) {
+            quietSinceNs.put(partition, nanoTime.getAsLong());
+            gathering.fail(partition, failure.why());
         }
     }
 
@@ -171,26 +167,22 @@ final class PullReader {
     void again(TopicPartition partition, long from, long to, PullGathering gathering) {
         long position = from;
         while (position < to) {
-            switch (reader.fetch(partition, position, FETCH_BYTES, 0).join()) {
-                case Answer.Refused<Fetched> refused -> {
-                    if (refused.rejected().reason() != Rejection.OFFSET_OUT_OF_RANGE) {
-                        gathering.fail(partition, refused.rejected());
-                    }
-                    return;
+            Read read =
+                    new ReadCursor(reader, partition, position).knowingEnd(to).next(FETCH_BYTES);
+            if (!(read instanceof Read.Records records)) {
+                if (read instanceof Read.Failure failure && !(read instanceof Read.OutOfRange)) {
+                    gathering.fail(partition, failure.why());
                 }
-                case Answer.Given<Fetched> given -> {
-                    try {
-                        var chunk = FetchedChunk.read(partition, given.value(), position, schemas);
-                        long next = gathering.add(chunk, position, to);
-                        if (next == position) {
-                            return;
-                        }
-                        position = next;
-                    } catch (CorruptBatchException e) {
-                        gathering.fail(partition, corrupt(e, position));
-                        return;
-                    }
-                }
+                return;
+            }
+            try {
+                position = gathering.add(FetchedChunk.of(records, schemas), position, to);
+            } catch (CorruptBatchException e) {
+                gathering.fail(partition, corrupt(e, position));
+                return;
+            }
+            if (position == records.fromOffset()) {
+                return;
             }
         }
     }

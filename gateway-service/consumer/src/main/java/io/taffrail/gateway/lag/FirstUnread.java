@@ -1,16 +1,13 @@
 package io.taffrail.gateway.lag;
 
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.protocol.records.BatchHeader;
-import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,8 +34,6 @@ public final class FirstUnread {
 
     private static final int FURTHER_BYTES = 64 * 1024;
     private static final int REMEMBERED_MAX = 20_000;
-    private static final int RECORD_BYTES_MAX = 64 * 1024 * 1024;
-    private static final long BATCH_BYTES_MAX = 256L * 1024 * 1024;
 
     private final PartitionReader reader;
     private final ClusterMetadata metadata;
@@ -138,15 +133,16 @@ public final class FirstUnread {
             int bytesMax = fetchesLeft == FETCHES_MAX ? 1 : FURTHER_BYTES;
             // On another thread: with answers that are already there, the calls would nest one
             // level for each.
-            reader.fetch(at.partition(), from, bytesMax, 0)
+            new ReadCursor(reader, at.partition(), from)
+                    .read(bytesMax, 0)
                     .whenCompleteAsync((fetched, _) -> take(at, from, fetchesLeft, fetched));
         }
 
-        private void take(At at, long from, int fetchesLeft, @Nullable Answer<Fetched> fetched) {
+        private void take(At at, long from, int fetchesLeft, @Nullable Read fetched) {
             Look look = new Look(null, from);
             try {
-                if (fetched instanceof Answer.Given<Fetched>(Fetched given)) {
-                    look = look(given.batches(), from);
+                if (fetched instanceof Read.Records records) {
+                    look = look(records);
                 }
             } finally {
                 boolean goesOn = look.nextOffset() > from && fetchesLeft > 1;
@@ -181,34 +177,20 @@ public final class FirstUnread {
      */
     private record Look(@Nullable Long timeMs, long nextOffset) {}
 
-    /** Looks for the first record that is not below the offset. The last batch may be cut off. */
-    private static Look look(ByteBuffer batches, long offset) {
-        var header = new BatchHeader();
-        long nextOffset = offset;
-        try (var records = new BatchReader(RECORD_BYTES_MAX, BATCH_BYTES_MAX)) {
-            int at = batches.position();
-            while (batches.limit() - at >= BatchHeader.SIZE_BYTES) {
-                header.wrap(batches, at);
-                int sizeBytes = header.sizeInBytes();
-                if (sizeBytes < BatchHeader.SIZE_BYTES || sizeBytes > batches.limit() - at) {
-                    break;
-                }
-                if (!header.isControl() && header.lastOffset() >= offset && header.isCrcValid()) {
-                    records.open(batches, at);
-                    while (records.next()) {
-                        if (records.offset() >= offset) {
-                            long timeMs = records.timestamp();
-                            return new Look(timeMs < 0 ? null : timeMs, offset);
-                        }
-                    }
-                }
-                nextOffset = Math.max(nextOffset, header.nextOffset());
-                at += sizeBytes;
-            }
-            return new Look(null, nextOffset);
+    private static Look look(Read.Records records) {
+        Look[] found = {new Look(null, records.nextOffset())};
+        try {
+            records.forEach(first -> {
+                found[0] =
+                        new Look(
+                                first.timestamp() < 0 ? null : first.timestamp(),
+                                records.fromOffset());
+                return false;
+            });
+            return found[0];
         } catch (CorruptBatchException e) {
-            // How many records are left is right all the same; how old they are is not known.
-            return new Look(null, offset);
+            // The lag in records is still correct; the lag in time is not known.
+            return new Look(null, records.fromOffset());
         }
     }
 }

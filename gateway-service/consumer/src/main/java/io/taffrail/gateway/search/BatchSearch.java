@@ -1,7 +1,6 @@
 package io.taffrail.gateway.search;
 
 import io.taffrail.gateway.filter.RecordMatcher;
-import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
@@ -27,25 +26,13 @@ final class BatchSearch implements AutoCloseable {
     }
 
     private final RecordMatcher matcher;
-    private BatchReader reader = FetchedChunk.newReader();
+    private BatchReader reader = BatchReader.ofStored();
 
     /** Everything before it was searched. */
     private long next;
 
     BatchSearch(RecordMatcher matcher) {
         this.matcher = matcher;
-    }
-
-    /** The offset behind the last whole batch, or {@code from} when there is none. */
-    static long nextOffset(ByteBuffer batches, long from) {
-        var header = new BatchHeader();
-        long next = from;
-        int at = batches.position();
-        while (FetchedChunk.isWhole(header, batches, at)) {
-            next = Math.max(next, header.nextOffset());
-            at += header.sizeInBytes();
-        }
-        return next;
     }
 
     /**
@@ -61,7 +48,7 @@ final class BatchSearch implements AutoCloseable {
         int at = batches.position();
         boolean goesOn = true;
         try {
-            while (goesOn && next < to && FetchedChunk.isWhole(header, batches, at)) {
+            while (goesOn && next < to && header.wrapIfWhole(batches, at)) {
                 goesOn = searchBatch(header, batches, at, from, to, match);
                 at += header.sizeInBytes();
             }
@@ -121,7 +108,7 @@ final class BatchSearch implements AutoCloseable {
     /** Gives back the memory of records that were unpacked. */
     void letGo() {
         reader.close();
-        reader = FetchedChunk.newReader();
+        reader = BatchReader.ofStored();
     }
 
     /** Frees the codecs' buffers. */

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.search;
 
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.memory.MemoryBudget;
 import io.taffrail.gateway.memory.ReservedMemory;
 import java.util.ArrayDeque;
@@ -26,12 +26,6 @@ final class ReadAhead {
 
     private static final int AHEAD_MAX = 4;
 
-    /**
-     * A fetch that may wait has a connection of its own, so that small reads do not queue behind
-     * it.
-     */
-    private static final int WAIT_MS = 1;
-
     private final PartitionReader reader;
     private final MemoryBudget memory;
     private final Deque<Cursor> idle = new ArrayDeque<>();
@@ -39,7 +33,7 @@ final class ReadAhead {
     private int aheadMax = AHEAD_MAX;
 
     /** A fetch, and the memory that it takes until it is closed. */
-    record Chunk(Cursor cursor, CompletableFuture<Answer<Fetched>> answer, ReservedMemory memory)
+    record Chunk(Cursor cursor, CompletableFuture<Read> answer, ReservedMemory memory)
             implements AutoCloseable {
 
         void holds(int bytes) {
@@ -92,8 +86,8 @@ final class ReadAhead {
         underWay.add(
                 new Chunk(
                         cursor,
-                        reader.fetch(
-                                cursor.partition(), cursor.fetchOffset(), FETCH_BYTES, WAIT_MS),
+                        new ReadCursor(reader, cursor.partition(), cursor.fetchOffset())
+                                .read(FETCH_BYTES, 0),
                         room));
     }
 

@@ -3,12 +3,14 @@ package io.taffrail.gateway.search;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.search.ReadAhead.Chunk;
 import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.nio.ByteBuffer;
@@ -16,7 +18,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +29,7 @@ public final class Search implements AutoCloseable {
     /** While leaders move, the search tries again for some seconds. */
     private static final int ATTEMPTS_MAX = 12;
 
-    private static final long PAUSE_MS = 20;
-    private static final long PAUSE_MS_MAX = 1_000;
+    private static final Backoff BACKOFF = new Backoff(40, 1_000);
 
     private final SearchPlan plan;
     private final PartitionReader reader;
@@ -112,22 +112,38 @@ public final class Search implements AutoCloseable {
      */
     public @Nullable Rejected step(Findings findings) throws InterruptedException {
         try (Chunk chunk = ahead.next()) {
+            Cursor cursor = chunk.cursor();
             return switch (chunk.answer().join()) {
-                case Answer.Given<Fetched>(Fetched fetched) -> {
-                    chunk.holds(fetched.batches().remaining());
-                    yield search(chunk.cursor(), fetched, findings);
+                case Read.Records read -> {
+                    chunk.holds(read.fetched().batches().remaining());
+                    yield search(cursor, read.fetched(), read.nextOffset(), findings);
                 }
-                case Answer.Refused<Fetched>(Rejected rejected) ->
-                        onRefused(chunk.cursor(), rejected);
+                // The end of the range came from a leader, so the log reaches it.
+                case Read.CaughtUp _ ->
+                        tryAgain(
+                                cursor,
+                                new Rejected(
+                                        Rejection.OFFSET_NOT_AVAILABLE,
+                                        "the leader of "
+                                                + cursor.partition()
+                                                + " cannot serve offset "
+                                                + cursor.position()
+                                                + " yet: retry"));
+                case Read.NotAvailable(Rejected why) -> tryAgain(cursor, why);
+                case Read.OutOfRange _ -> toStartOfLog(cursor);
+                case Read.Failed(Rejected why) ->
+                        why.reason() == Rejection.CORRUPT_MESSAGE && leaveForLast(cursor)
+                                ? null
+                                : why;
             };
         }
     }
 
-    private @Nullable Rejected search(Cursor cursor, Fetched fetched, Findings findings) {
-        long from = cursor.position();
-        long fetchedTo = BatchSearch.nextOffset(fetched.batches(), from);
-        if (fetchedTo == from) {
-            return onNothing(cursor, fetched);
+    private @Nullable Rejected search(
+            Cursor cursor, Fetched fetched, long fetchedTo, Findings findings) {
+        if (!fetched.batches().hasRemaining()) {
+            moveTo(cursor, fetchedTo);
+            return null;
         }
         failedAttempts = 0;
         cursor.answered(false);
@@ -180,34 +196,6 @@ public final class Search implements AutoCloseable {
         return table == null || table.latestOffset(record.key()) == record.offset();
     }
 
-    private @Nullable Rejected onNothing(Cursor cursor, Fetched fetched) {
-        if (fetched.isEmptyFrom(cursor.position())) {
-            moveTo(cursor, fetched.endOffset());
-            return null;
-        }
-        // A new leader learns how far the log is committed.
-        return tryAgain(
-                cursor,
-                new Rejected(
-                        Rejection.OFFSET_NOT_AVAILABLE,
-                        "the leader of "
-                                + cursor.partition()
-                                + " does not serve offset "
-                                + cursor.position()
-                                + " yet: try again"));
-    }
-
-    private @Nullable Rejected onRefused(Cursor cursor, Rejected rejected) {
-        return switch (rejected.reason()) {
-            case OFFSET_OUT_OF_RANGE -> toStartOfLog(cursor);
-            case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, TOPIC_AUTHORIZATION_FAILED ->
-                    rejected;
-            case CORRUPT_MESSAGE -> leaveForLast(cursor) ? null : rejected;
-            // Leaders move, nodes restart, and damage is repaired from other replicas.
-            default -> tryAgain(cursor, rejected);
-        };
-    }
-
     /** The beginning of the log was deleted in the meantime, so the search goes on behind it. */
     private @Nullable Rejected toStartOfLog(Cursor cursor) {
         return switch (reader.offset(cursor.partition(), PartitionReader.EARLIEST).join()) {
@@ -234,7 +222,7 @@ public final class Search implements AutoCloseable {
         if (++failedAttempts > ATTEMPTS_MAX) {
             return why;
         }
-        LockSupport.parkNanos(1_000_000L * Math.min(PAUSE_MS_MAX, PAUSE_MS << failedAttempts));
+        reader.sleeper().sleep(BACKOFF.delayMs(failedAttempts));
         return null;
     }
 

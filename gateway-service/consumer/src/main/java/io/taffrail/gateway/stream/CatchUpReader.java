@@ -2,10 +2,11 @@ package io.taffrail.gateway.stream;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
@@ -29,18 +30,26 @@ final class CatchUpReader {
         this.fetchBytes = fetchBytes;
     }
 
+    /**
+     * Reads at an offset that the ring does not have, so a leader that returns nothing must be
+     * retried.
+     */
     Answer<FetchedChunk> read(TopicPartition partition, long offset) throws CorruptBatchException {
         FetchedChunk known = last.get();
         if (known != null && known.covers(partition, offset)) {
             return Answer.of(known);
         }
-        return switch (reader.fetch(partition, offset, fetchBytes, 0).join()) {
-            case Answer.Given<Fetched>(Fetched fetched) -> {
-                FetchedChunk chunk = FetchedChunk.read(partition, fetched, offset, schemas);
+        return switch (new ReadCursor(reader, partition, offset).read(fetchBytes, 0).join()) {
+            case Read.Records records -> {
+                FetchedChunk chunk = FetchedChunk.of(records, schemas);
                 last = new WeakReference<>(chunk);
                 yield Answer.of(chunk);
             }
-            case Answer.Refused<Fetched>(Rejected rejected) -> Answer.refused(rejected);
+            case Read.CaughtUp _ ->
+                    Answer.refused(
+                            Rejection.OFFSET_NOT_AVAILABLE,
+                            "offset " + offset + " of " + partition + " is not readable yet");
+            case Read.Failure failure -> Answer.refused(failure.why());
         };
     }
 }

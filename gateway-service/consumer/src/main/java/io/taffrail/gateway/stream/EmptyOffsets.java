@@ -1,7 +1,5 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 
@@ -14,9 +12,7 @@ final class EmptyOffsets {
      * Transactions leave markers and aborted records in any topic, from the first one in the
      * cluster on. Compaction removes records.
      */
-    static boolean mayBeIn(String topic, MetadataImage image) {
-        String policy = image.configs(ConfigResource.topic(topic)).get(TopicConfigs.CLEANUP_POLICY);
-        return image.topic(CoordinatedTopics.TRANSACTION_STATE) != null
-                || policy != null && policy.contains("compact");
+    static boolean mayBeIn(MetadataImage image, boolean isCompacted) {
+        return image.topic(CoordinatedTopics.TRANSACTION_STATE) != null || isCompacted;
     }
 }

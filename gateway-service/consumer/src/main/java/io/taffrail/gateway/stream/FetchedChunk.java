@@ -2,7 +2,7 @@ package io.taffrail.gateway.stream;
 
 import io.taffrail.gateway.filter.RecordMatcher;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.protocol.records.BatchHeader;
@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +21,6 @@ import org.jspecify.annotations.Nullable;
  * any thread may use it.
  */
 public final class FetchedChunk {
-
-    /** What a record or a batch may unpack to; the topic's own bound is far below. */
-    private static final int RECORD_BYTES_MAX = 256 * 1024 * 1024;
-
-    private static final long UNPACKED_BYTES_MAX = 1L << 30;
 
     /** Further encodings and filters are computed for each subscriber, and not kept. */
     private static final int CACHED_MAX = 8;
@@ -43,87 +39,36 @@ public final class FetchedChunk {
     /** Written while the encodings are guarded. */
     private volatile long memoryBytes;
 
-    private FetchedChunk(
-            TopicPartition partition,
-            KnownSchemas schemas,
-            Fetched fetched,
-            int batchesEnd,
-            long[] offsets,
-            long firstOffset,
-            long nextOffset) {
-        this.partition = partition;
+    private FetchedChunk(Read.Records read, KnownSchemas schemas, long[] offsets) {
+        this.partition = read.partition();
         this.schemas = schemas;
-        this.batches = fetched.batches();
-        this.batchesEnd = batchesEnd;
+        this.batches = read.fetched().batches();
+        var header = new BatchHeader();
+        int at = batches.position();
+        while (header.wrapIfWhole(batches, at)) {
+            at += header.sizeInBytes();
+        }
+        this.batchesEnd = at;
         this.offsets = offsets;
-        this.firstOffset = firstOffset;
-        this.nextOffset = nextOffset;
-        this.endOffset = fetched.endOffset();
+        this.firstOffset = read.fromOffset();
+        this.nextOffset = read.nextOffset();
+        this.endOffset = read.fetched().endOffset();
         this.memoryBytes = batches.capacity() + 8L * offsets.length;
     }
 
     /**
-     * Checks the batches and finds their records. Records below the offset that was asked for and
-     * markers are left out, and a batch that was cut off by the size of the answer is too. There
-     * need not be a record at each offset, nor in each batch.
+     * Verifies the batches and indexes their records.
      *
      * @param schemas that the records may have
      */
-    public static FetchedChunk read(
-            TopicPartition partition, Fetched fetched, long fromOffset, KnownSchemas schemas)
+    public static FetchedChunk of(Read.Records read, KnownSchemas schemas)
             throws CorruptBatchException {
-        ByteBuffer bytes = fetched.batches();
-        var header = new BatchHeader();
-        int at = bytes.position();
-        long nextOffset = fetched.isEmptyFrom(fromOffset) ? fetched.endOffset() : fromOffset;
-        long[] offsets = new long[16];
-        int count = 0;
-        try (var reader = newReader()) {
-            while (isWhole(header, bytes, at)) {
-                if (!header.isCrcValid()) {
-                    throw new CorruptBatchException(
-                            header + " of " + partition + " does not match its checksum");
-                }
-                boolean isRead = !header.isControl() && header.lastOffset() >= fromOffset;
-                if (isRead) {
-                    reader.open(bytes, at);
-                    while (reader.next()) {
-                        if (reader.offset() >= fromOffset) {
-                            if (count == offsets.length) {
-                                offsets = Arrays.copyOf(offsets, 2 * count);
-                            }
-                            offsets[count++] = reader.offset();
-                        }
-                    }
-                }
-                nextOffset = Math.max(nextOffset, header.nextOffset());
-                at += header.sizeInBytes();
-            }
-        }
-        return new FetchedChunk(
-                partition,
-                schemas,
-                fetched,
-                at,
-                Arrays.copyOf(offsets, count),
-                fromOffset,
-                nextOffset);
-    }
-
-    /** The same for a look at places, times and stored bytes. */
-    public static FetchedChunk read(TopicPartition partition, Fetched fetched, long fromOffset)
-            throws CorruptBatchException {
-        return read(partition, fetched, fromOffset, KnownSchemas.NONE);
-    }
-
-    /** Points the header at the batch there; false when there is none, or only its beginning. */
-    public static boolean isWhole(BatchHeader header, ByteBuffer bytes, int at) {
-        if (bytes.limit() - at < BatchHeader.SIZE_BYTES) {
-            return false;
-        }
-        header.wrap(bytes, at);
-        int size = header.sizeInBytes();
-        return size >= BatchHeader.SIZE_BYTES && size <= bytes.limit() - at;
+        LongStream.Builder offsets = LongStream.builder();
+        read.forEach(record -> {
+            offsets.add(record.offset());
+            return true;
+        });
+        return new FetchedChunk(read, schemas, offsets.build().toArray());
     }
 
     public TopicPartition partition() {
@@ -281,7 +226,7 @@ public final class FetchedChunk {
     public void walk(RecordVisitor visitor) throws CorruptBatchException {
         var header = new BatchHeader();
         int index = 0;
-        try (var reader = newReader()) {
+        try (var reader = BatchReader.ofStored()) {
             for (int at = batches.position(); at < batchesEnd; at += header.sizeInBytes()) {
                 header.wrap(batches, at);
                 if (header.isControl() || header.lastOffset() < firstOffset) {
@@ -295,10 +240,6 @@ public final class FetchedChunk {
                 }
             }
         }
-    }
-
-    public static BatchReader newReader() {
-        return new BatchReader(RECORD_BYTES_MAX, UNPACKED_BYTES_MAX);
     }
 
     /** Sees one record; the reader stands on it. */

@@ -2,15 +2,15 @@ package io.taffrail.gateway.stream;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.CorruptBatchException;
-import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.stream.LongStream;
 
 /**
  * Finds where the last records of a partition begin when some offsets have none. It reads the log
@@ -89,38 +89,29 @@ final class LastRecords {
     private record Part(long[] offsets, long bytes) {}
 
     private Answer<Part> read(TopicPartition partition, long from, long to) {
-        long[] offsets = {};
+        LongStream.Builder offsets = LongStream.builder();
         long bytes = 0;
-        long position = from;
-        while (position < to) {
-            switch (reader.fetch(partition, position, FETCH_BYTES, 0).join()) {
-                case Answer.Refused<Fetched>(Rejected rejected) -> {
-                    // The beginning of the log was deleted meanwhile.
-                    return rejected.reason() == Rejection.OFFSET_OUT_OF_RANGE
-                            ? Answer.of(new Part(offsets, bytes))
-                            : Answer.refused(rejected);
-                }
-                case Answer.Given<Fetched>(Fetched fetched) -> {
-                    try {
-                        FetchedChunk chunk = FetchedChunk.read(partition, fetched, position);
-                        int more = chunk.recordAt(to);
-                        int known = offsets.length;
-                        offsets = Arrays.copyOf(offsets, known + more);
-                        for (int i = 0; i < more; i++) {
-                            offsets[known + i] = chunk.offset(i);
-                        }
-                        bytes += chunk.weightBytes();
-                        if (chunk.nextOffset() == position) {
-                            return Answer.of(new Part(offsets, bytes));
-                        }
-                        position = chunk.nextOffset();
-                    } catch (CorruptBatchException e) {
-                        return Answer.refused(
-                                Rejection.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
-                    }
-                }
+        var cursor = new ReadCursor(reader, partition, from).knowingEnd(to);
+        while (cursor.position() < to) {
+            Read read = cursor.next(FETCH_BYTES);
+            if (!(read instanceof Read.Records records)) {
+                // Out of range: the beginning of the log was deleted meanwhile.
+                return read instanceof Read.Failure failure && !(read instanceof Read.OutOfRange)
+                        ? Answer.refused(failure.why())
+                        : Answer.of(new Part(offsets.build().toArray(), bytes));
             }
+            try {
+                records.forEach(record -> {
+                    if (record.offset() < to) {
+                        offsets.add(record.offset());
+                    }
+                    return record.offset() < to;
+                });
+            } catch (CorruptBatchException e) {
+                return Answer.refused(Read.corrupt(e));
+            }
+            bytes += records.fetched().batches().remaining();
         }
-        return Answer.of(new Part(offsets, bytes));
+        return Answer.of(new Part(offsets.build().toArray(), bytes));
     }
 }

@@ -2,14 +2,15 @@ package io.taffrail.gateway.stream;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.runtime.Backoff;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /**
@@ -18,8 +19,7 @@ import java.util.function.Predicate;
 public final class Positions {
 
     private static final int ATTEMPTS_MAX = 8;
-    private static final long PAUSE_MS = 50;
-    private static final long PAUSE_MS_MAX = 1_000;
+    private static final Backoff BACKOFF = new Backoff(100, 1_000);
 
     private final PartitionReader reader;
     private final LastRecords lastRecords;
@@ -53,12 +53,12 @@ public final class Positions {
                 return Answer.of(inOrder(partitions, known));
             }
             for (Rejected why : refused.values()) {
-                if (attempt == ATTEMPTS_MAX || !passesBy(why)) {
+                if (attempt == ATTEMPTS_MAX || !Read.isRetriable(why)) {
                     return Answer.refused(why);
                 }
             }
             open = List.copyOf(refused.keySet());
-            LockSupport.parkNanos(1_000_000L * Math.min(PAUSE_MS_MAX, PAUSE_MS << attempt));
+            reader.sleeper().sleep(BACKOFF.delayMs(attempt));
         }
     }
 
@@ -87,20 +87,6 @@ public final class Positions {
             }
         }
         return positions;
-    }
-
-    /** Whether the same question may have another answer soon, since a leader moves. */
-    public static boolean passesBy(Rejected why) {
-        return switch (why.reason()) {
-            case NOT_LEADER_OR_FOLLOWER,
-                    LEADER_NOT_AVAILABLE,
-                    FENCED_LEADER_EPOCH,
-                    UNKNOWN_LEADER_EPOCH,
-                    OFFSET_NOT_AVAILABLE,
-                    NETWORK_EXCEPTION ->
-                    true;
-            default -> false;
-        };
     }
 
     /** However many partitions there are, each leader is asked once, or twice for the last ones. */

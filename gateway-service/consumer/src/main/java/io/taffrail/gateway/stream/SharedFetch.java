@@ -1,18 +1,15 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +32,7 @@ final class SharedFetch {
     private final FeedLimits limits;
     private final IntSupplier followed;
     private final Set<Wakeup> subscribers = ConcurrentHashMap.newKeySet();
-    private final CountDownLatch stopped = new CountDownLatch(1);
+    private volatile boolean isStopped;
 
     private volatile Ring ring = new Ring(NO_CHUNKS, -1, -1, null);
 
@@ -75,7 +72,7 @@ final class SharedFetch {
     }
 
     void stop() {
-        stopped.countDown();
+        isStopped = true;
     }
 
     void add(Wakeup subscriber) {
@@ -95,7 +92,7 @@ final class SharedFetch {
     }
 
     private void run() {
-        while (!isStopped() && ring.failure() == null) {
+        while (!isStopped && ring.failure() == null) {
             if (ring.endOffset() < 0) {
                 findEnd();
             } else {
@@ -105,31 +102,28 @@ final class SharedFetch {
     }
 
     private void findEnd() {
-        switch (reader.offset(partition, PartitionReader.LATEST).join()) {
-            case Answer.Given<Long> end -> replace(NO_CHUNKS, end.value(), end.value());
-            case Answer.Refused<Long> refused -> onRefused(refused.rejected());
-        }
+        reader.offset(partition, PartitionReader.LATEST)
+                .join()
+                .accept(end -> replace(NO_CHUNKS, end, end), why -> onFailure(Read.failure(why)));
     }
 
     private void fetch() {
-        long from = ring.endOffset();
         int fetchBytes = limits.fetchBytesOf(followed.getAsInt());
-        switch (reader.fetch(partition, from, fetchBytes, limits.fetchWaitMs()).join()) {
-            case Answer.Given<Fetched> given -> append(given.value(), from);
-            case Answer.Refused<Fetched> refused -> onRefused(refused.rejected());
+        switch (new ReadCursor(reader, partition, ring.endOffset())
+                .read(fetchBytes, limits.fetchWaitMs())
+                .join()) {
+            case Read.Records records -> append(records);
+            case Read.CaughtUp _ -> letGoOfWhatTheOthersNeed();
+            case Read.Failure failure -> onFailure(failure);
         }
     }
 
-    private void append(Fetched fetched, long from) {
+    private void append(Read.Records records) {
         FetchedChunk chunk;
         try {
-            chunk = FetchedChunk.read(partition, fetched, from, schemas);
+            chunk = FetchedChunk.of(records, schemas);
         } catch (CorruptBatchException e) {
-            fail(new Rejected(Rejection.CORRUPT_MESSAGE, String.valueOf(e.getMessage())));
-            return;
-        }
-        if (chunk.nextOffset() == from) {
-            letGoOfWhatTheOthersNeed();
+            fail(Read.corrupt(e));
             return;
         }
         FetchedChunk[] before = ring.chunks();
@@ -178,22 +172,11 @@ final class SharedFetch {
         return bytes;
     }
 
-    private void onRefused(Rejected rejected) {
-        switch (rejected.reason()) {
-            case OFFSET_OUT_OF_RANGE -> replace(NO_CHUNKS, -1, -1);
-            case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, CORRUPT_MESSAGE -> fail(rejected);
-            // Leaders move and nodes restart, so the fetch is tried again while the subscribers
-            // wait.
-            default -> pause();
-        }
-    }
-
-    private void pause() {
-        try {
-            var _ = stopped.await(BACKOFF_MS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            stop();
+    private void onFailure(Read.Failure failure) {
+        switch (failure) {
+            case Read.OutOfRange _ -> replace(NO_CHUNKS, -1, -1);
+            case Read.Failed(Rejected why) -> fail(why);
+            case Read.NotAvailable _ -> reader.sleeper().sleep(BACKOFF_MS);
         }
     }
 
@@ -211,9 +194,5 @@ final class SharedFetch {
         for (Wakeup subscriber : subscribers) {
             subscriber.signal();
         }
-    }
-
-    private boolean isStopped() {
-        return stopped.getCount() == 0;
     }
 }

@@ -3,7 +3,8 @@ package io.taffrail.gateway.stream;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.fault.Rejection;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * answer loses no record. It blocks, so it belongs on a virtual thread.
  */
 public final class StatelessReader {
+
+    /** The polls of the other partitions outlive a wait by at most this long. */
+    private static final int POLL_MS_MAX = 1_000;
 
     private final PartitionReader reader;
     private final KnownSchemas schemas;
@@ -76,6 +80,7 @@ public final class StatelessReader {
         private int left;
         private long bytesLeft;
         private boolean hasBegun;
+        private boolean hasRecords;
 
         private Reading(
                 Map<TopicPartition, Long> positions,
@@ -122,38 +127,49 @@ public final class StatelessReader {
             List<Slice> slices = List.of();
             while (slices.isEmpty() && !isEnded()) {
                 TopicPartition partition = partitions.element();
-                long position = next.getOrDefault(partition, 0L);
-                int bytes = (int) Math.min(bytesLeft, fetchBytes);
-                switch (reader.fetch(partition, position, bytes, 0).join()) {
-                    case Answer.Refused<Fetched> refused -> {
-                        return Answer.refused(refused.rejected());
-                    }
-                    case Answer.Given<Fetched> given -> {
+                var cursor = new ReadCursor(reader, partition, next.getOrDefault(partition, 0L));
+                switch (cursor.next((int) Math.min(bytesLeft, fetchBytes))) {
+                    case Read.Records records -> {
                         try {
-                            slices = take(partition, position, given.value());
+                            slices = take(FetchedChunk.of(records, schemas));
                         } catch (CorruptBatchException e) {
-                            return Answer.refused(
-                                    Rejection.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
+                            return Answer.refused(Read.corrupt(e));
                         }
+                    }
+                    case Read.CaughtUp _ -> partitions.remove();
+                    case Read.Failure failure when mayEndEarly(partition, failure) ->
+                            partitions.remove();
+                    case Read.Failure failure -> {
+                        return Answer.refused(failure.why());
                     }
                 }
             }
             return Answer.of(slices);
         }
 
-        private List<Slice> take(TopicPartition partition, long position, Fetched fetched)
-                throws CorruptBatchException {
-            FetchedChunk chunk = FetchedChunk.read(partition, fetched, position, schemas);
+        /**
+         * A leader with too few replicas may not know its end for long. A short page is still
+         * correct.
+         */
+        private boolean mayEndEarly(TopicPartition partition, Read.Failure failure) {
+            return hasRecords
+                    && !ends.containsKey(partition)
+                    && failure.why().reason() == Rejection.OFFSET_NOT_AVAILABLE;
+        }
+
+        private List<Slice> take(FetchedChunk chunk) throws CorruptBatchException {
+            TopicPartition partition = chunk.partition();
             long end = endOf(partition);
             int count = chunk.recordAt(end);
             List<Slice> taken = runs(chunk, count, left, filter);
             int takenCount = taken.stream().mapToInt(each -> each.to() - each.from()).sum();
             int to = takenCount < left ? count : taken.getLast().to();
             left -= takenCount;
+            hasRecords |= takenCount > 0;
             bytesLeft -= chunk.weightBytes();
             long after = to < chunk.recordCount() ? chunk.offset(to) : chunk.nextOffset();
             next.put(partition, Math.min(after, end));
-            if (chunk.nextOffset() == position || after >= end) {
+            if (after >= end) {
                 partitions.remove();
             }
             return taken;
@@ -193,42 +209,39 @@ public final class StatelessReader {
      * records of aborted transactions are none, so a wait goes on behind them.
      */
     public void awaitAny(Map<TopicPartition, Long> positions, int waitMs) {
-        var first = new CompletableFuture<Void>();
-        List<CompletableFuture<?>> all = new ArrayList<>();
-        positions.forEach(
-                (partition, position) -> all.add(awaitRecord(partition, position, waitMs, first)));
-        CompletableFuture.anyOf(
-                        first, CompletableFuture.allOf(all.toArray(new CompletableFuture<?>[0])))
-                .completeOnTimeout(null, waitMs, TimeUnit.MILLISECONDS)
-                .join();
+        if (positions.isEmpty()) {
+            return;
+        }
+        var done = new CompletableFuture<Void>();
+        positions.forEach((partition, position) ->
+                awaitRecord(
+                        new ReadCursor(reader, partition, position),
+                        Math.min(waitMs, POLL_MS_MAX),
+                        done));
+        done.completeOnTimeout(null, waitMs, TimeUnit.MILLISECONDS).join();
     }
 
-    private CompletableFuture<Void> awaitRecord(
-            TopicPartition partition, long position, int waitMs, CompletableFuture<Void> first) {
-        return reader.fetch(partition, position, 1, waitMs)
-                .thenComposeAsync(answer -> {
-                    long next = withoutRecords(partition, position, answer);
-                    if (next > position && !first.isDone()) {
-                        return awaitRecord(partition, next, waitMs, first);
+    private static void awaitRecord(ReadCursor cursor, int pollMs, CompletableFuture<Void> done) {
+        cursor.read(1, pollMs)
+                .thenAcceptAsync(read -> {
+                    if (done.isDone() || hasRecordOrError(read)) {
+                        done.complete(null);
+                    } else {
+                        awaitRecord(cursor, pollMs, done);
                     }
-                    if (next < 0) {
-                        first.complete(null);
-                    }
-                    return CompletableFuture.<Void>completedFuture(null);
                 });
     }
 
-    /** Behind what came without a record; negative when there is something to tell. */
-    private static long withoutRecords(
-            TopicPartition partition, long position, Answer<Fetched> answer) {
-        if (!(answer instanceof Answer.Given<Fetched>(Fetched fetched))) {
-            return -1;
-        }
+    private static boolean hasRecordOrError(Read read) {
         try {
-            FetchedChunk chunk = FetchedChunk.read(partition, fetched, position);
-            return chunk.recordCount() > 0 ? -1 : chunk.nextOffset();
+            return switch (read) {
+                case Read.Records records ->
+                        FetchedChunk.of(records, KnownSchemas.NONE).recordCount() > 0;
+                case Read.CaughtUp _ -> false;
+                case Read.Failure _ -> true;
+            };
         } catch (CorruptBatchException e) {
-            return -1;
+            return true;
         }
     }
 }

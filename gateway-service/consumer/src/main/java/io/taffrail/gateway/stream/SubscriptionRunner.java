@@ -3,10 +3,10 @@ package io.taffrail.gateway.stream;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.Subscription.Cursor;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import java.util.HashMap;
@@ -302,17 +302,13 @@ public final class SubscriptionRunner {
         try {
             switch (catchUpReader.read(cursor.partition(), cursor.position())) {
                 case Answer.Given<FetchedChunk>(FetchedChunk chunk) -> {
-                    if (chunk.nextOffset() > cursor.position()) {
-                        delivery.send(cursor, chunk);
-                        return true;
-                    }
-                    mustTryAgain = true;
-                    return false;
+                    delivery.send(cursor, chunk);
+                    return true;
                 }
                 case Answer.Refused<FetchedChunk>(Rejected rejected) -> refusal = rejected;
             }
         } catch (CorruptBatchException e) {
-            refusal = corrupt(e);
+            refusal = Read.corrupt(e);
         } finally {
             fetches.catchUpReads().release();
         }
@@ -321,11 +317,11 @@ public final class SubscriptionRunner {
     }
 
     private void onRefused(Cursor cursor, Rejected rejected) throws IOException {
-        switch (rejected.reason()) {
-            case OFFSET_OUT_OF_RANGE -> reset(cursor, rejected);
-            case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, CORRUPT_MESSAGE -> end(rejected);
-            // Leaders move and nodes restart: the next tick tries again.
-            default -> mustTryAgain = true;
+        switch (Read.failure(rejected)) {
+            case Read.OutOfRange _ -> reset(cursor, rejected);
+            case Read.Failed _ -> end(rejected);
+            // The next tick retries.
+            case Read.NotAvailable _ -> mustTryAgain = true;
         }
     }
 
@@ -348,7 +344,9 @@ public final class SubscriptionRunner {
                 subscription.seek(Map.of(cursor.partition(), given.value()));
                 wakeup.signal();
             }
-            case Answer.Refused<Long> refused -> end(refused.rejected());
+            case Answer.Refused<Long>(Rejected why) when Read.isRetriable(why) ->
+                    mustTryAgain = true;
+            case Answer.Refused<Long>(Rejected why) -> end(why);
         }
     }
 
@@ -362,13 +360,9 @@ public final class SubscriptionRunner {
         try {
             delivery.send(cursor, chunk);
         } catch (CorruptBatchException e) {
-            end(corrupt(e));
+            end(Read.corrupt(e));
         }
         return true;
-    }
-
-    private static Rejected corrupt(CorruptBatchException e) {
-        return new Rejected(Rejection.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
     }
 
     private void end(Rejected rejected) throws IOException {

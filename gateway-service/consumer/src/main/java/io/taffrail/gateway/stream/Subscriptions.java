@@ -45,7 +45,8 @@ public final class Subscriptions {
 
     private Positions positionsFor(Isolation isolation) {
         return new Positions(
-                fetches.reader(isolation), topic -> EmptyOffsets.mayBeIn(topic, metadata.image()));
+                fetches.reader(isolation),
+                topic -> EmptyOffsets.mayBeIn(metadata.image(), tables.isCompacted(topic)));
     }
 
     /** The partitions that are meant, all of them or the given ones of each topic. */
@@ -89,11 +90,7 @@ public final class Subscriptions {
     /** Where each of the partitions begins. */
     public Answer<Map<TopicPartition, Long>> positions(
             ReadRight right, List<Integer> wanted, StartPosition from, Isolation isolation) {
-        return switch (partitions(right, wanted)) {
-            case Answer.Refused<List<TopicPartition>> refused -> Answer.refused(refused.rejected());
-            case Answer.Given<List<TopicPartition>> given ->
-                    positions(given.value(), from, isolation);
-        };
+        return partitions(right, wanted).flatMap(found -> positions(found, from, isolation));
     }
 
     /** Where each of these begins. */
@@ -113,12 +110,8 @@ public final class Subscriptions {
 
     public Answer<Subscription> open(SubscribeOptions options, Credit credit) {
         if (options.from() instanceof StartPosition.Table) {
-            return switch (partitions(options.right(), options.partitions())) {
-                case Answer.Refused<List<TopicPartition>> refused ->
-                        Answer.refused(refused.rejected());
-                case Answer.Given<List<TopicPartition>> given ->
-                        openTable(options, credit, given.value());
-            };
+            return partitions(options.right(), options.partitions())
+                    .flatMap(found -> openTable(options, credit, found));
         }
         return positions(options.right(), options.partitions(), options.from(), options.isolation())
                 .map(at -> new Subscription(at, credit, options.recordsMax()));
@@ -126,16 +119,13 @@ public final class Subscriptions {
 
     private Answer<Subscription> openTable(
             SubscribeOptions options, Credit credit, List<TopicPartition> partitions) {
-        return switch (tables.open(partitions, options.isolation())) {
-            case Answer.Refused<Map<TopicPartition, TablePart>> refused ->
-                    Answer.refused(refused.rejected());
-            case Answer.Given<Map<TopicPartition, TablePart>> given ->
-                    positions(options.isolation())
-                            .resolve(options.from(), partitions)
-                            .map(at ->
-                                    new Subscription(at, credit, options.recordsMax())
-                                            .beginningWith(given.value()));
-        };
+        return tables.open(partitions, options.isolation())
+                .flatMap(parts ->
+                        positions(options.isolation())
+                                .resolve(options.from(), partitions)
+                                .map(at ->
+                                        new Subscription(at, credit, options.recordsMax())
+                                                .beginningWith(parts)));
     }
 
     public SubscriptionRunner runner(

@@ -19,4 +19,9 @@ public interface TableSource {
     /** The tables with everything that was written before the call. Waits for it. */
     Answer<Map<TopicPartition, TablePart>> open(
             List<TopicPartition> partitions, Isolation isolation);
+
+    /** By the topic's own cleanup policy, or else by the default. */
+    default boolean isCompacted(String topic) {
+        return false;
+    }
 }

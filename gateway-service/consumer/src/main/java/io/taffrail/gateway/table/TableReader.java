@@ -3,15 +3,16 @@ package io.taffrail.gateway.table;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.FetchedChunk;
-import io.taffrail.gateway.stream.Positions;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -31,8 +32,7 @@ public final class TableReader {
     private static final int FETCH_BYTES = 1024;
 
     private static final int ATTEMPTS_MAX = 8;
-    private static final long PAUSE_MS = 25;
-    private static final long PAUSE_MS_MAX = 1_000;
+    private static final Backoff BACKOFF = new Backoff(50, 1_000);
 
     private final Tables tables;
     private final PartitionReader reader;
@@ -108,10 +108,10 @@ public final class TableReader {
                 if (attempt > 1) {
                     tables.discard(topic);
                 }
-            } else if (attempt == ATTEMPTS_MAX || !Positions.passesBy(obstacle)) {
+            } else if (attempt == ATTEMPTS_MAX || !Read.isRetriable(obstacle)) {
                 return Answer.refused(obstacle);
             } else {
-                LockSupport.parkNanos(1_000_000L * Math.min(PAUSE_MS_MAX, PAUSE_MS << attempt));
+                reader.sleeper().sleep(BACKOFF.delayMs(attempt));
             }
         }
         return Answer.refused(
@@ -141,20 +141,19 @@ public final class TableReader {
     private record Found(@Nullable TableRecord record, boolean isExpected) {}
 
     private Answer<Found> read(Place place) {
-        return switch (reader.fetch(place.partition(), place.offset(), FETCH_BYTES, 0).join()) {
-            case Answer.Given<Fetched>(Fetched fetched) -> read(place, fetched);
-            case Answer.Refused<Fetched>(Rejected rejected) ->
-                    // Retention has deleted it, as with cleanup.policy=compact,delete.
-                    rejected.reason() == Rejection.OFFSET_OUT_OF_RANGE
-                            ? Answer.of(new Found(null, true))
-                            : Answer.refused(rejected);
+        var cursor = new ReadCursor(reader, place.partition(), place.offset());
+        return switch (cursor.read(FETCH_BYTES, 0).join()) {
+            case Read.Records records -> read(place, records);
+            case Read.CaughtUp _ -> Answer.of(new Found(null, false));
+            // Retention has deleted it, as with cleanup.policy=compact,delete.
+            case Read.OutOfRange _ -> Answer.of(new Found(null, true));
+            case Read.Failure failure -> Answer.refused(failure.why());
         };
     }
 
-    private Answer<Found> read(Place place, Fetched fetched) {
+    private Answer<Found> read(Place place, Read.Records records) {
         try {
-            FetchedChunk chunk =
-                    FetchedChunk.read(place.partition(), fetched, place.offset(), schemas);
+            FetchedChunk chunk = FetchedChunk.of(records, schemas);
             TableRecord[] found = {null};
             chunk.walk((index, record) -> {
                 boolean isIt =

@@ -177,6 +177,11 @@ public final class Tables implements TableSource, AutoCloseable {
     @Nullable UUID topicId(String topic) {
         TopicImage image = metadata.image().topic(topic);
         return image == null ? null : image.id();
+}
+
+    @Override
+    public boolean isCompacted(String topic) {
+        return isCompacted.test(topic);
     }
 
     private static Rejected notCompacted(String topic) {

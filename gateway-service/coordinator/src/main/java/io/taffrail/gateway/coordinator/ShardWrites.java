@@ -227,19 +227,10 @@ final class ShardWrites<E> {
      * whether the batch is in the log.
      */
     private static boolean isFinal(Rejection reason) {
-        return switch (reason) {
-            case FENCED_LEADER_EPOCH,
-                    MESSAGE_TOO_LARGE,
-                    RECORD_LIST_TOO_LARGE,
-                    INVALID_RECORD,
-                    INVALID_TOPIC_EXCEPTION,
-                    CORRUPT_MESSAGE,
-                    UNKNOWN_PRODUCER_ID,
-                    OUT_OF_ORDER_SEQUENCE_NUMBER,
-                    DUPLICATE_SEQUENCE_NUMBER,
-                    INVALID_PRODUCER_EPOCH ->
-                    true;
-            default -> false;
-        };
+        return reason.isInvalidBatch()
+                || reason.isProducerMismatch()
+                || reason == Rejection.FENCED_LEADER_EPOCH
+                || reason == Rejection.INVALID_TOPIC_EXCEPTION
+                || reason == Rejection.DUPLICATE_SEQUENCE_NUMBER;
     }
 }

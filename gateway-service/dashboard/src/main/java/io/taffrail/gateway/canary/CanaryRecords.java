@@ -6,9 +6,10 @@ import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.PartitionReader.Fetched;
 import io.taffrail.gateway.link.PartitionWriter;
 import io.taffrail.gateway.link.PartitionWriter.Produced;
+import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
@@ -111,17 +112,12 @@ public final class CanaryRecords {
     }
 
     private CompletableFuture<Boolean> read(Answer<Produced> written) {
-        return switch (written) {
-            case Answer.Refused<Produced> _ -> CompletableFuture.completedFuture(false);
-            case Answer.Given<Produced> given ->
-                    reader.fetch(PARTITION, given.value().baseOffset(), BYTES_MAX, WAIT_MS)
-                            .thenApply(CanaryRecords::holdsSomething);
-        };
-    }
-
-    private static boolean holdsSomething(Answer<Fetched> answer) {
-        return answer instanceof Answer.Given<Fetched> given
-                && given.value().batches().hasRemaining();
+        return written.fold(
+                at ->
+                        new ReadCursor(reader, PARTITION, at.baseOffset())
+                                .read(BYTES_MAX, WAIT_MS)
+                                .thenApply(Read.Records.class::isInstance),
+                _ -> CompletableFuture.completedFuture(false));
     }
 
     private ByteBuffer batch(long number) {

@@ -3,7 +3,6 @@ package io.taffrail.gateway.http;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.protocol.errors.ErrorTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -183,6 +182,9 @@ public record Problem(
                     COORDINATOR_NOT_AVAILABLE,
                     COORDINATOR_LOAD_IN_PROGRESS,
                     CONCURRENT_TRANSACTIONS,
+                    OFFSET_NOT_AVAILABLE,
+                    FENCED_LEADER_EPOCH,
+                    UNKNOWN_LEADER_EPOCH,
                     KAFKA_STORAGE_ERROR ->
                     new Problem(503, RETRIABLE, "unavailable", "Not available", detail, true);
             // Kafka's other errors occur between nodes only; for an HTTP client they are errors of
@@ -193,7 +195,7 @@ public record Problem(
 
     private static Problem internal(Rejected rejected) {
         Rejection reason = rejected.reason();
-        boolean retryable = ErrorTable.isRetriable(reason);
+        boolean retryable = reason.isRetriable();
         return new Problem(
                 500,
                 retryable ? RETRIABLE : 50002,

@@ -11,6 +11,7 @@ import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.protocol.wire.KeyedOutcome;
 import io.taffrail.protocol.wire.KeyedWrite;
 import java.util.Optional;
@@ -25,8 +26,7 @@ public final class IdempotentWrites {
     /** How long a request waits for another one with its key. */
     private static final int UNDER_WAY_MS = 2_000;
 
-    private static final int FIRST_PAUSE_MS = 5;
-    private static final int PAUSE_MS_MAX = 100;
+    private static final Backoff BACKOFF = new Backoff(5, 100);
 
     private final TransactionPorts ports;
     private final ClusterMetadata metadata;
@@ -156,14 +156,15 @@ public final class IdempotentWrites {
             int patienceMs =
                     isUnderWay && !isUndecided ? UNDER_WAY_MS : ports.limits().deliveryTimeoutMs();
             long waitedMs = (ports.clock().nanoTime() - startNs) / 1_000_000;
-            boolean mayPass = isUnderWay || TransactionPorts.mayPass(why);
-            if (mayPass && waitedMs < patienceMs) {
-                int pauseMs = Math.min(PAUSE_MS_MAX, FIRST_PAUSE_MS << Math.min(attempts, 10));
-                attempts++;
-                ports.loop().schedule(pauseMs, this::send);
+            boolean isRetriable =
+                    isUnderWay
+                            || (TransactionPorts.mayRunAgain(why)
+                                    && why.reason() != Rejection.THROTTLING_QUOTA_EXCEEDED);
+            if (isRetriable && waitedMs < patienceMs) {
+                ports.loop().schedule(BACKOFF.delayMs(++attempts), this::send);
             } else {
                 answer.complete(
-                        Answer.refused(mayPass && isUndecided ? Refusals.undecided(why) : why));
+                        Answer.refused(isRetriable && isUndecided ? Refusals.undecided(why) : why));
             }
         }
     }

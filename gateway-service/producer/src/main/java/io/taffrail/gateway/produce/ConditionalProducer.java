@@ -10,13 +10,13 @@ import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.Sleeper;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.records.Sequence;
 import io.taffrail.protocol.wire.AppendCondition;
 import io.taffrail.protocol.wire.AppendOutcome;
 import java.nio.ByteBuffer;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /**
@@ -29,9 +29,20 @@ public final class ConditionalProducer {
     private final ProducerSeats seats;
     private final ProducerLimits limits;
     private final Clock clock;
+    private final Sleeper sleeper;
 
     public ConditionalProducer(
             ConditionalWriter writer, ClusterAdmin admin, ProducerLimits limits, Clock clock) {
+        this(writer, admin, limits, clock, Sleeper.SYSTEM);
+    }
+
+    public ConditionalProducer(
+            ConditionalWriter writer,
+            ClusterAdmin admin,
+            ProducerLimits limits,
+            Clock clock,
+            Sleeper sleeper) {
+        this.sleeper = sleeper;
         this.writer = writer;
         this.seats = new ProducerSeats(admin::newProducerId);
         this.limits = limits;
@@ -74,12 +85,12 @@ public final class ConditionalProducer {
 
         private final TopicPartition partition;
         private final NewRecord record;
-        private final long startMs = clock.nowMs();
+        private final AppendAttempts attempts =
+                new AppendAttempts(clock.nowMs(), limits.deliveryTimeoutMs());
         private Seat seat;
         private ByteBuffer batch;
 
-        /** Whether an attempt was sent whose outcome is not known. */
-        private boolean isUncertain;
+        private boolean isAppended;
 
         private Sending(TopicPartition partition, NewRecord record, Seat seat) {
             this.partition = partition;
@@ -93,63 +104,46 @@ public final class ConditionalProducer {
          * attempt without an answer is not written twice.
          */
         public Answer<AppendOutcome> send(AppendCondition condition) {
-            for (int attempt = 1; ; attempt++) {
-                Answer<AppendOutcome> answer =
-                        writer.appendIf(
-                                        partition,
-                                        batch,
-                                        isUncertain ? condition.repeated() : condition,
-                                        limits.requestTimeoutMs())
+            while (true) {
+                AppendCondition current = attempts.isUncertain() ? condition.repeated() : condition;
+                Answer<AppendOutcome> response =
+                        writer.appendIf(partition, batch, current, limits.requestTimeoutMs())
                                 .join();
-                if (!(answer instanceof Answer.Refused<AppendOutcome>(Rejected rejected))) {
-                    onOutcome(answer);
-                    return answer;
+                if (!(response instanceof Answer.Refused<AppendOutcome>(Rejected why))) {
+                    isAppended =
+                            response
+                                    instanceof
+                                    Answer.Given<AppendOutcome>(AppendOutcome.Appended _);
+                    return response;
                 }
-                switch (Retries.judge(rejected.reason(), attempt)) {
-                    case RETRY -> isUncertain = true;
+                switch (attempts.onRejected(why.reason(), clock.nowMs())) {
+                    case RETRY -> {}
                     case NEW_PRODUCER -> {
-                        if (!hasNewSeat()) {
-                            return answer;
+                        if (!(seats.take(partition) instanceof Answer.Given<Seat>(Seat next))) {
+                            return response;
                         }
+                        seat = next;
+                        batch = batch(record, next);
                     }
-                    case ALREADY_WRITTEN -> {
-                        isUncertain = true;
+                    case DONE -> {
+                        isAppended = true;
                         return Answer.of(new AppendOutcome.Appended(-1, -1));
                     }
                     case FAIL -> {
-                        isUncertain |= !Retries.precedesAppend(rejected.reason());
-                        return answer;
+                        return Answer.refused(attempts.failure(why));
                     }
                 }
-                if (clock.nowMs() - startMs >= limits.deliveryTimeoutMs()) {
-                    return answer;
-                }
-                LockSupport.parkNanos(1_000_000L * Retries.backoffMs(attempt));
+                sleeper.sleep(attempts.backoffMs());
             }
-        }
-
-        private void onOutcome(Answer<AppendOutcome> answer) {
-            isUncertain = false;
-            if (answer instanceof Answer.Given<AppendOutcome>(AppendOutcome.Appended _)) {
-                seat = new Seat(seat.producer(), Sequence.plus(seat.sequence(), 1));
-            }
-        }
-
-        /** The log does not know the producer as it should. */
-        private boolean hasNewSeat() {
-            if (seats.take(partition) instanceof Answer.Given<Seat>(Seat next)) {
-                seat = next;
-                batch = batch(record, next);
-                return true;
-            }
-            isUncertain = true;
-            return false;
         }
 
         /** Gives the producer id back, unless it is not known which sequence comes next. */
         @Override
         public void close() {
-            if (!isUncertain) {
+            if (isAppended) {
+                seats.giveBack(
+                        partition, new Seat(seat.producer(), Sequence.plus(seat.sequence(), 1)));
+            } else if (!attempts.isUncertain()) {
                 seats.giveBack(partition, seat);
             }
         }

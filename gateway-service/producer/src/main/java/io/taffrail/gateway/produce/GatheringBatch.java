@@ -1,9 +1,16 @@
 package io.taffrail.gateway.produce;
 
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
+import io.taffrail.protocol.records.CorruptBatchException;
+import io.taffrail.protocol.records.RecordHeader;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +25,6 @@ final class GatheringBatch {
 
     final BatchWriter writer;
     final long createdMs;
-    int attempts;
     long weightBytes;
 
     private @Nullable Deliveries[] sinks = new @Nullable Deliveries[FIRST_RUNS];
@@ -57,6 +63,58 @@ final class GatheringBatch {
         firstTags[runs] = tag;
         counts[runs] = 1;
         runs++;
+    }
+
+    /**
+     * Divides the records into two batches, in their order and with their senders.
+     *
+     * @param built the bytes of this batch, with at least two records
+     */
+    List<GatheringBatch> halves(ByteBuffer built) {
+        var first = new GatheringBatch(Integer.MAX_VALUE, createdMs);
+        var second = new GatheringBatch(Integer.MAX_VALUE, createdMs);
+        int firstCount = BatchIdentity.recordCount(built) / 2;
+        try (var reader = BatchReader.ofStored()) {
+            reader.open(built, built.position());
+            for (int run = 0; run < runs; run++) {
+                for (int i = 0; i < counts[run] && reader.next(); i++) {
+                    GatheringBatch half = first.writer.recordCount() < firstCount ? first : second;
+                    half.append(
+                            copy(reader),
+                            Objects.requireNonNull(sinks[run]),
+                            firstTags[run] + i,
+                            0);
+                }
+            }
+        } catch (CorruptBatchException e) {
+            throw new IllegalStateException("the gateway cannot read its own batch", e);
+        }
+        // The memory is released with the last record.
+        second.weightBytes = weightBytes;
+        return List.of(first, second);
+    }
+
+    private static NewRecord copy(BatchReader record) throws CorruptBatchException {
+        List<RecordHeader> headers = new ArrayList<>();
+        record.forEachHeader((name, value) ->
+                headers.add(
+                        new RecordHeader(
+                                StandardCharsets.UTF_8.decode(name).toString(), bytes(value))));
+        return new NewRecord(
+                bytes(record.key()),
+                bytes(record.value()),
+                headers,
+                NewRecord.ANY_PARTITION,
+                record.timestamp());
+    }
+
+    private static byte @Nullable [] bytes(@Nullable ByteBuffer buffer) {
+        if (buffer == null) {
+            return null;
+        }
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(buffer.position(), bytes);
+        return bytes;
     }
 
     /**

@@ -1,10 +1,8 @@
 package io.taffrail.gateway.produce;
 
 import io.taffrail.gateway.link.Acks;
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.PartitionWriter;
-import io.taffrail.gateway.link.PartitionWriter.Produced;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.runtime.Clock;
@@ -12,6 +10,8 @@ import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.records.Sequence;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +34,10 @@ final class PartitionLane {
     private final Loop timers;
 
     private final ArrayDeque<GatheringBatch> waiting = new ArrayDeque<>();
+
+    /** Parts of rejected batches. They are sent first, and take no further records. */
+    private final ArrayDeque<GatheringBatch> rejected = new ArrayDeque<>();
+
     private boolean isSending;
     private @Nullable ProducerIdentity identity;
     private int nextSequence;
@@ -73,100 +77,92 @@ final class PartitionLane {
     void kick() {
         GatheringBatch next;
         synchronized (this) {
-            if (isSending || waiting.isEmpty()) {
+            if (isSending || (waiting.isEmpty() && rejected.isEmpty())) {
                 return;
             }
             isSending = true;
-            next = waiting.remove();
+            next = rejected.isEmpty() ? waiting.remove() : rejected.remove();
         }
-        prepare(next);
+        prepare(next, null, new AppendAttempts(next.createdMs, limits.deliveryTimeoutMs()));
     }
 
-    private void prepare(GatheringBatch batch) {
+    /**
+     * @param built the bytes of the batch, if it was sent under another producer id
+     */
+    private void prepare(
+            GatheringBatch batch, @Nullable ByteBuffer built, AppendAttempts attempts) {
         ProducerIdentity known = identity;
-        if (acks != Acks.ALL || known != null) {
-            send(batch, build(batch, known));
+        if (acks == Acks.ALL && known == null) {
+            requestIdentity(batch, built, attempts);
             return;
         }
-        producerIds.next().thenAccept(answer -> onIdentity(batch, answer));
-    }
-
-    private void onIdentity(GatheringBatch batch, Answer<ProducerIdentity> answer) {
-        switch (answer) {
-            case Answer.Given<ProducerIdentity> given -> {
-                identity = given.value();
-                nextSequence = 0;
-                send(batch, build(batch, given.value()));
-            }
-            case Answer.Refused<ProducerIdentity> refused -> {
-                batch.attempts++;
-                if (mayRetry(batch)) {
-                    timers.schedule(Retries.backoffMs(batch.attempts), () -> prepare(batch));
-                } else {
-                    finish(batch, () -> batch.refused(refused.rejected()));
-                }
-            }
+        if (known != null && built != null) {
+            send(batch, BatchIdentity.rewrite(built, known), attempts);
+            return;
         }
-    }
-
-    private ByteBuffer build(GatheringBatch batch, @Nullable ProducerIdentity as) {
-        batch.attempts = 0;
-        if (as != null) {
-            batch.writer.producer(as.id(), as.epoch(), nextSequence);
+        if (known != null) {
+            batch.writer.producer(known.id(), known.epoch(), nextSequence);
         }
-        return batch.writer.build();
+        send(batch, built == null ? batch.writer.build() : built, attempts);
     }
 
-    private void send(GatheringBatch batch, ByteBuffer bytes) {
-        batch.attempts++;
+    private void requestIdentity(
+            GatheringBatch batch, @Nullable ByteBuffer built, AppendAttempts attempts) {
+        Runnable again = () -> prepare(batch, built, attempts);
+        Consumer<ProducerIdentity> onIdentity =
+                given -> {
+                    identity = given;
+                    nextSequence = 0;
+                    again.run();
+                };
+        Consumer<Rejected> onRejected =
+                why -> {
+                    if (attempts.countFailure(clock.nowMs())) {
+                        timers.schedule(attempts.backoffMs(), again);
+                    } else {
+                        finish(batch, () -> batch.refused(why));
+                    }
+                };
+        producerIds.next().thenAccept(response -> response.accept(onIdentity, onRejected));
+    }
+
+    private void send(GatheringBatch batch, ByteBuffer bytes, AppendAttempts attempts) {
         writer.produce(partition, bytes, acks, limits.requestTimeoutMs())
-                .thenAccept(answer -> onAnswer(batch, bytes, answer));
+                .thenAccept(response ->
+                        response.accept(
+                                at -> succeed(batch, bytes, at.baseOffset(), at.logAppendTimeMs()),
+                                why -> onRejected(batch, bytes, attempts, why)));
     }
 
-    private void onAnswer(GatheringBatch batch, ByteBuffer bytes, Answer<Produced> answer) {
-        switch (answer) {
-            case Answer.Given<Produced> given -> {
-                Produced at = given.value();
-                succeed(batch, bytes, at.baseOffset(), at.logAppendTimeMs());
-            }
-            case Answer.Refused<Produced> refused -> onRefused(batch, bytes, refused.rejected());
-        }
-    }
-
-    private void onRefused(GatheringBatch batch, ByteBuffer bytes, Rejected rejected) {
-        switch (Retries.judge(rejected.reason(), batch.attempts)) {
-            case RETRY -> {
-                if (mayRetry(batch)) {
-                    timers.schedule(Retries.backoffMs(batch.attempts), () -> send(batch, bytes));
-                } else {
-                    abandonIdentity();
-                    finish(batch, () -> batch.refused(rejected));
-                }
-            }
+    private void onRejected(
+            GatheringBatch batch, ByteBuffer bytes, AppendAttempts attempts, Rejected why) {
+        switch (attempts.onRejected(why.reason(), clock.nowMs())) {
+            case RETRY -> timers.schedule(attempts.backoffMs(), () -> send(batch, bytes, attempts));
             case NEW_PRODUCER -> {
                 abandonIdentity();
-                producerIds.next().thenAccept(answer -> resendAs(batch, bytes, answer));
+                timers.schedule(attempts.backoffMs(), () -> prepare(batch, bytes, attempts));
             }
-            case ALREADY_WRITTEN -> succeed(batch, bytes, -1, -1);
+            case DONE -> succeed(batch, bytes, -1, -1);
             case FAIL -> {
-                if (batch.attempts > 1 || !Retries.precedesAppend(rejected.reason())) {
+                if (attempts.isUncertain()) {
                     abandonIdentity();
+                } else if (why.reason().isInvalidBatch() && BatchIdentity.recordCount(bytes) > 1) {
+                    split(batch, bytes);
+                    return;
                 }
-                finish(batch, () -> batch.refused(rejected));
+                finish(batch, () -> batch.refused(attempts.failure(why)));
             }
         }
     }
 
-    private void resendAs(GatheringBatch batch, ByteBuffer bytes, Answer<ProducerIdentity> answer) {
-        switch (answer) {
-            case Answer.Given<ProducerIdentity> given -> {
-                identity = given.value();
-                nextSequence = 0;
-                send(batch, BatchIdentity.rewrite(bytes, given.value()));
-            }
-            case Answer.Refused<ProducerIdentity> refused ->
-                    finish(batch, () -> batch.refused(refused.rejected()));
+    /** The broker rejects a whole batch for one record. Bisection lets only that record fail. */
+    private void split(GatheringBatch batch, ByteBuffer bytes) {
+        List<GatheringBatch> halves = batch.halves(bytes);
+        synchronized (this) {
+            halves.reversed().forEach(rejected::addFirst);
+            isSending = false;
         }
+        kick();
     }
 
     private void succeed(GatheringBatch batch, ByteBuffer bytes, long offset, long appendTimeMs) {
@@ -193,9 +189,5 @@ final class PartitionLane {
     private void abandonIdentity() {
         identity = null;
         producerIds.forget();
-    }
-
-    private boolean mayRetry(GatheringBatch batch) {
-        return clock.nowMs() - batch.createdMs < limits.deliveryTimeoutMs();
     }
 }

@@ -100,8 +100,8 @@ public final class TransactionPool {
 
         @Override
         public void refused(Write write, Rejected why) {
-            boolean mayPass = Trouble.kind(why.reason()) == Kind.PASSES;
-            if (mayPass && !ports.isOver(write.untilNs())) {
+            boolean isRetriable = Trouble.kind(why.reason()) == Kind.RETRIABLE;
+            if (isRetriable && !ports.isOver(write.untilNs())) {
                 ports.loop().schedule(RETRY_MS, () -> commits.add(write));
             } else {
                 write.answer.complete(Answer.refused(why));

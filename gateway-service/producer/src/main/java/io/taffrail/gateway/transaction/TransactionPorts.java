@@ -29,8 +29,8 @@ public record TransactionPorts(
 
     static final long NS_PER_MS = 1_000_000;
 
-    /** Whether the same request may succeed a moment later. */
-    public static boolean mayPass(Rejected why) {
+    /** Whether the write may succeed later, in this transaction or in another. */
+    public static boolean mayRunAgain(Rejected why) {
         return Trouble.kind(why.reason()) != Trouble.Kind.FINAL;
     }
 

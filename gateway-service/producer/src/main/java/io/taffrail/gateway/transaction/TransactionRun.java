@@ -7,6 +7,7 @@ import io.taffrail.gateway.transaction.Ended.Result;
 import io.taffrail.gateway.transaction.Trouble.Kind;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.runtime.Backoff;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,8 +26,7 @@ final class TransactionRun {
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionRun.class);
     private static final int PATIENCE_MS = 300;
-    private static final int FIRST_PAUSE_MS = 2;
-    private static final int PAUSE_MS_MAX = 100;
+    private static final Backoff BACKOFF = new Backoff(2, 100);
 
     private final TransactionPorts ports;
     private final String id;
@@ -162,7 +162,7 @@ final class TransactionRun {
                     // An answer that was lost may have been a yes.
                     boolean isKnown =
                             why.reason() == Rejection.TRANSACTION_ABORTABLE
-                                    || !isRepeated && Trouble.kind(why.reason()) != Kind.PASSES;
+                                    || !isRepeated && Trouble.kind(why.reason()) != Kind.RETRIABLE;
                     end(
                             new Ended(
                                     isKnown ? Result.ABORTED : Result.UNKNOWN,
@@ -198,30 +198,16 @@ final class TransactionRun {
             Consumer<T> onGiven,
             OnRefused onRefused,
             int attemptsBefore) {
-        request.get()
-                .thenAccept(answer ->
-                        goOn(() -> {
-                            switch (answer) {
-                                case Answer.Given<T>(T value) -> onGiven.accept(value);
-                                case Answer.Refused<T>(Rejected why) -> {
-                                    if (Trouble.kind(why.reason()) != Kind.PASSES
-                                            || ports.isOver(untilNs)) {
-                                        onRefused.accept(why, attemptsBefore > 0);
-                                        return;
-                                    }
-                                    ports.loop()
-                                            .schedule(
-                                                    pauseMs(attemptsBefore),
-                                                    () ->
-                                                            ask(
-                                                                    request,
-                                                                    untilNs,
-                                                                    onGiven,
-                                                                    onRefused,
-                                                                    attemptsBefore + 1));
-                                }
-                            }
-                        }));
+        Runnable again = () -> ask(request, untilNs, onGiven, onRefused, attemptsBefore + 1);
+        Consumer<Rejected> onRejected =
+                why -> {
+                    if (why.reason().isRetriable() && !ports.isOver(untilNs)) {
+                        ports.loop().schedule(BACKOFF.delayMs(attemptsBefore + 1), again);
+                    } else {
+                        onRefused.accept(why, attemptsBefore > 0);
+                    }
+                };
+        request.get().thenAccept(response -> goOn(() -> response.accept(onGiven, onRejected)));
     }
 
     /** A fault ends this transaction. Otherwise its producer would stay busy for ever. */
@@ -246,9 +232,5 @@ final class TransactionRun {
             isOver = true;
             onEnd.accept(how);
         }
-    }
-
-    private static int pauseMs(int attemptsBefore) {
-        return Math.min(PAUSE_MS_MAX, FIRST_PAUSE_MS << Math.min(attemptsBefore, 10));
     }
 }

@@ -18,7 +18,7 @@ record Trouble(Rejected why, @Nullable TopicPartition partition, @Nullable Strin
     /** What a refusal means for the transaction that it was said to. */
     enum Kind {
         /** The same request may succeed a moment later. */
-        PASSES,
+        RETRIABLE,
         /** The transaction is lost, or its producer. Its writes may be run again. */
         OF_TRANSACTION,
         /** What was to be written will never be taken. */
@@ -36,22 +36,6 @@ record Trouble(Rejected why, @Nullable TopicPartition partition, @Nullable Strin
 
     static Kind kind(Rejection reason) {
         return switch (reason) {
-            case NOT_LEADER_OR_FOLLOWER,
-                    LEADER_NOT_AVAILABLE,
-                    FENCED_LEADER_EPOCH,
-                    UNKNOWN_LEADER_EPOCH,
-                    NETWORK_EXCEPTION,
-                    REQUEST_TIMED_OUT,
-                    BROKER_NOT_AVAILABLE,
-                    UNKNOWN_TOPIC_OR_PARTITION,
-                    UNKNOWN_TOPIC_ID,
-                    NOT_ENOUGH_REPLICAS,
-                    NOT_ENOUGH_REPLICAS_AFTER_APPEND,
-                    NOT_COORDINATOR,
-                    COORDINATOR_NOT_AVAILABLE,
-                    COORDINATOR_LOAD_IN_PROGRESS,
-                    CONCURRENT_TRANSACTIONS ->
-                    Kind.PASSES;
             case PRODUCER_FENCED,
                     INVALID_PRODUCER_EPOCH,
                     INVALID_PRODUCER_ID_MAPPING,
@@ -63,8 +47,7 @@ record Trouble(Rejected why, @Nullable TopicPartition partition, @Nullable Strin
                     TRANSACTION_COORDINATOR_FENCED,
                     TRANSACTIONAL_ID_NOT_FOUND ->
                     Kind.OF_TRANSACTION;
-            // Kafka's list grows and most of it is final; what may be tried again is named above.
-            default -> Kind.FINAL;
+            default -> reason.isRetriable() ? Kind.RETRIABLE : Kind.FINAL;
         };
     }
 

@@ -69,7 +69,7 @@ final class WritesInLine<W extends WaitingWrite> {
                 group.stream().filter(write -> trouble.concerns(write.write())).toList();
         // None is concerned by what goes wrong beside the writes.
         boolean isLoss = trouble.kind() == Kind.OF_TRANSACTION || concerned.isEmpty();
-        boolean isCertain = trouble.kind() == Kind.PASSES || concerned.size() == 1;
+        boolean isCertain = trouble.kind() == Kind.RETRIABLE || concerned.size() == 1;
         List<W> refused = new ArrayList<>();
         // From the last to the first, so that they stand before the others in their order.
         for (W write : group.reversed()) {

@@ -4,10 +4,10 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
@@ -15,8 +15,6 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.Framing;
-import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +26,6 @@ final class OneRecord {
     private static final int FETCH_BYTES = 1024;
 
     private static final int HEAP_PER_FETCHED_BYTE = 4;
-    private static final int OPEN_WAIT_MS_MIN = 50;
-    private static final int OPEN_WAIT_MS_MAX = 4_000;
 
     private final PartitionReader reader;
     private final KnownSchemas schemas;
@@ -77,39 +73,20 @@ final class OneRecord {
             Encoding encoding,
             ReservedMemory heap)
             throws CorruptBatchException {
-        switch (fetch(partition, offset, isolation)) {
-            case Answer.Refused<Fetched>(Rejected rejected) -> {
-                if (rejected.reason() == Rejection.OFFSET_OUT_OF_RANGE) {
-                    return null;
-                }
-                throw new ProblemException(Problem.of(rejected));
-            }
-            case Answer.Given<Fetched>(Fetched fetched) -> {
-                FetchedChunk chunk = FetchedChunk.read(partition, fetched, offset, schemas);
+        return switch (new ReadCursor(reader.of(isolation), partition, offset).next(FETCH_BYTES)) {
+            case Read.CaughtUp _, Read.OutOfRange _ -> null;
+            case Read.Failure failure -> throw new ProblemException(Problem.of(failure.why()));
+            case Read.Records records -> {
+                FetchedChunk chunk = FetchedChunk.of(records, schemas);
                 heap.adjust(HEAP_PER_FETCHED_BYTE * (long) chunk.weightBytes());
                 if (chunk.recordCount() == 0 || chunk.offset(0) != offset) {
-                    return null;
+                    yield null;
                 }
                 var out = new JsonBytes(1024);
                 chunk.encode(encoding, 0, 1, out, () -> {});
-                return out.toByteArray();
+                yield out.toByteArray();
             }
-        }
-    }
-
-    /** A broker returns nothing, and no high watermark, while it opens a log. */
-    private Answer<Fetched> fetch(TopicPartition partition, long offset, Isolation isolation) {
-        for (int waitMs = 0; waitMs <= OPEN_WAIT_MS_MAX; waitMs = 2 * waitMs + OPEN_WAIT_MS_MIN) {
-            Answer<Fetched> answer =
-                    reader.fetch(partition, offset, FETCH_BYTES, waitMs, isolation).join();
-            if (!(answer instanceof Answer.Given<Fetched>(Fetched fetched))
-                    || fetched.highWatermark() >= 0) {
-                return answer;
-            }
-        }
-        return Answer.refused(
-                Rejection.OFFSET_NOT_AVAILABLE,
-                "the leader of " + partition + " is still opening its log: retry");
+        };
     }
 
     /** Why there is no such record, with the bounds of the log. */

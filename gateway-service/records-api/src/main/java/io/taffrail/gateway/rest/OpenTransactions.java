@@ -5,7 +5,7 @@ import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
-import java.util.concurrent.locks.LockSupport;
+import io.taffrail.kernel.runtime.Backoff;
 
 /**
  * Waits for open transactions that hide what a conditional write depends on. The leader compares
@@ -16,7 +16,7 @@ final class OpenTransactions {
     /** Together more than a second, in which most transactions end. */
     private static final int ATTEMPTS_MAX = 8;
 
-    private static final long PAUSE_MS = 5;
+    private static final Backoff BACKOFF = new Backoff(5, 1_000);
 
     private final PartitionReader reader;
 

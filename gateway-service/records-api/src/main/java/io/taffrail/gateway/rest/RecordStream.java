@@ -56,6 +56,12 @@ final class RecordStream implements StreamConnection.Body {
         try {
             if (isEvents) {
                 out.write(RECONNECT);
+                if (reader instanceof Reader.Alone(Subscription subscription)) {
+                    // A client that is disconnected before its first record resumes from here.
+                    out.write(
+                            ("id: " + subscription.resumeToken() + "\n\n")
+                                    .getBytes(StandardCharsets.UTF_8));
+                }
                 out.flush();
             }
         } catch (IOException e) {

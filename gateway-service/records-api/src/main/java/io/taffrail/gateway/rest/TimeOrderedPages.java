@@ -4,9 +4,9 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.RequestMemory;
@@ -174,10 +174,16 @@ final class TimeOrderedPages {
         }
         try (ReservedMemory heap =
                 memory.reading().takeToGoOn(HEAP_PER_FETCHED_BYTE * (long) fetchBytes)) {
-            Answer<Fetched> answer =
-                    reader.fetch(partition, from, fetchBytes, 0, query.isolation()).join();
-            Fetched fetched = ReadEndpoint.orProblem(answer);
-            FetchedChunk chunk = FetchedChunk.read(partition, fetched, from, schemas);
+            Read read =
+                    new ReadCursor(reader.of(query.isolation()), partition, from).next(fetchBytes);
+            if (read instanceof Read.Failure failure) {
+                throw new ProblemException(Problem.of(failure.why()));
+            }
+            if (!(read instanceof Read.Records records)) {
+                upcoming.lookedUpTo(from, true);
+                return 0;
+            }
+            FetchedChunk chunk = FetchedChunk.of(records, schemas);
             heap.adjust(Math.max(heap.bytes(), HEAP_PER_FETCHED_BYTE * (long) chunk.weightBytes()));
             BitSet passing = query.filter() == null ? null : chunk.matching(query.filter());
             chunk.walk((index, record) -> {
@@ -189,7 +195,7 @@ final class TimeOrderedPages {
                 }
             });
             if (upcoming.count() < knownMax) {
-                boolean isLast = chunk.nextOffset() == from || chunk.nextOffset() >= end;
+                boolean isLast = chunk.nextOffset() >= end;
                 upcoming.lookedUpTo(Math.min(chunk.nextOffset(), end), isLast);
             }
             return chunk.weightBytes();

@@ -4,9 +4,9 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ConditionalWriter;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
-import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.records.RecordHeader;
@@ -33,8 +33,7 @@ final class RegistryWrites {
     private static final String MARK = "taffrail-write";
     private static final int BATCH_BYTES_MAX = 900_000;
     private static final int TIMEOUT_MS = 5_000;
-    private static final int BACKOFF_MS_MIN = 10;
-    private static final int BACKOFF_MS_MAX = 500;
+    private static final Backoff BACKOFF = new Backoff(20, 500);
 
     private final SchemaLog log;
     private final CurrentImage current;
@@ -212,7 +211,7 @@ final class RegistryWrites {
         } else if (isTooLarge) {
             changesMax = Integer.MAX_VALUE;
             refuse(batch, Refusal.tooLarge(why.message()));
-        } else if (ErrorTable.isRetriable(why.reason())) {
+        } else if (why.reason().isRetriable()) {
             sendLater(batch, attempt);
         } else {
             refuse(batch, Refusal.store(why.message()));
@@ -220,8 +219,7 @@ final class RegistryWrites {
     }
 
     private void sendLater(Batch batch, int attempt) {
-        int backoffMs = Math.min(BACKOFF_MS_MAX, BACKOFF_MS_MIN << Math.min(attempt, 10));
-        loop.schedule(backoffMs, () -> send(batch, attempt + 1));
+        loop.schedule(BACKOFF.delayMs(attempt), () -> send(batch, attempt + 1));
     }
 
     private void refuse(Batch batch, Refusal why) {

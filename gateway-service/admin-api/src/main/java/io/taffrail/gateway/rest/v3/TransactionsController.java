@@ -23,12 +23,13 @@ import io.taffrail.gateway.rest.v3.TransactionResources.Transaction;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.runtime.Backoff;
+import io.taffrail.kernel.runtime.Sleeper;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
@@ -53,7 +54,7 @@ public final class TransactionsController {
      */
     private static final int ATTEMPTS_MAX = 9;
 
-    private static final long PAUSE_MS = 20;
+    private static final Backoff BACKOFF = new Backoff(40, 5_000);
 
     private final Cluster cluster;
     private final ConsumerGroups groups;
@@ -262,7 +263,7 @@ public final class TransactionsController {
                 Cluster.given(answer);
                 return ResponseEntity.noContent().build();
             }
-            LockSupport.parkNanos(1_000_000L * (PAUSE_MS << attempt));
+            Sleeper.SYSTEM.sleep(BACKOFF.delayMs(attempt));
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }

@@ -9,10 +9,9 @@ import io.taffrail.gateway.link.PartitionWriter;
 import io.taffrail.gateway.link.RecordDeletion;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.api.Leaders.Leader;
+import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.api.Ids;
 import io.taffrail.protocol.client.NodeClient;
-import io.taffrail.protocol.records.CommittedBatches;
-import io.taffrail.protocol.records.CommittedBatches.Aborted;
 import io.taffrail.protocol.wire.AppendCondition;
 import io.taffrail.protocol.wire.AppendOutcome;
 import java.nio.ByteBuffer;
@@ -22,8 +21,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -49,20 +46,19 @@ public final class WirePartitions
      */
     private static final int UNANSWERED_LANE = READ_LANE + 1;
 
-    private static final int FIRST_POLL_LANE = UNANSWERED_LANE + 1;
+    private static final int FIRST_FETCH_LANE = UNANSWERED_LANE + 1;
 
     /** What a request may take beyond the time that the node was told to wait. */
     static final int GRACE_MS = 5_000;
 
     static final int NO_REPLICA = -1;
-    private static final int FULL_FETCH_EPOCH = -1;
 
     private final NodeClient client;
     private final Leaders leaders;
     private final WireOffsets manyOffsets;
     private final WireDeletions deletions;
     private final WireConditions conditions;
-    private final LongPollLanes polls = new LongPollLanes(FIRST_POLL_LANE);
+    private final WireFetches fetches;
 
     WirePartitions(NodeClient client, NodeRequests requests) {
         this.client = client;
@@ -70,6 +66,7 @@ public final class WirePartitions
         this.manyOffsets = new WireOffsets(client, leaders);
         this.deletions = new WireDeletions(requests, leaders);
         this.conditions = new WireConditions(client, leaders);
+        this.fetches = new WireFetches(client, leaders, FIRST_FETCH_LANE, Clock.system());
     }
 
     @Override
@@ -100,20 +97,23 @@ public final class WirePartitions
     /** The batch counts as produced when its last byte was written (acks=0). */
     private CompletableFuture<Answer<Produced>> produceUnanswered(
             TopicPartition partition, ByteBuffer batch, int timeoutMs) {
-        return switch (leaders.of(partition)) {
-            case Answer.Refused<Leader> refused ->
-                    CompletableFuture.completedFuture(Answer.refused(refused.rejected()));
-            case Answer.Given<Leader> given -> {
-                Leader leader = given.value();
-                var request = produceRequest(partition, leader, batch, Acks.NONE.code(), timeoutMs);
-                yield client.sendUnanswered(leader.address(), UNANSWERED_LANE, request, timeoutMs)
-                        .handle((written, failure) ->
-                                failure == null
-                                        ? Answer.of(new Produced(-1, -1))
-                                        : Refusals.unreachable(
-                                                failure, "the leader of " + partition));
-            }
-        };
+        return leaders.of(partition)
+                .thenRequest(leader ->
+                        client.sendUnanswered(
+                                        leader.address(),
+                                        UNANSWERED_LANE,
+                                        produceRequest(
+                                                partition,
+                                                leader,
+                                                batch,
+                                                Acks.NONE.code(),
+                                                timeoutMs),
+                                        timeoutMs)
+                                .handle((_, failure) ->
+                                        failure == null
+                                                ? Answer.of(new Produced(-1, -1))
+                                                : Refusals.unreachable(
+                                                        failure, "the leader of " + partition)));
     }
 
     static ProduceRequestData produceRequest(
@@ -152,72 +152,7 @@ public final class WirePartitions
             int maxBytes,
             int maxWaitMs,
             Isolation isolation) {
-        boolean isPoll = maxWaitMs > 0;
-        int lane = isPoll ? polls.take() : READ_LANE;
-        CompletableFuture<Answer<Fetched>> answer =
-                toLeader(
-                        partition,
-                        leader ->
-                                fetchRequest(partition, leader, offset, maxBytes, maxWaitMs)
-                                        .setIsolationLevel(isolation.code()),
-                        lane,
-                        maxWaitMs + GRACE_MS,
-                        FetchResponseData.class,
-                        (response, from) -> fetched(response, from, isolation));
-        return isPoll ? answer.whenComplete((value, failure) -> polls.giveBack(lane)) : answer;
-    }
-
-    private static FetchRequestData fetchRequest(
-            TopicPartition partition, Leader leader, long offset, int maxBytes, int maxWaitMs) {
-        var ofPartition =
-                new FetchRequestData.FetchPartition()
-                        .setPartition(partition.partition())
-                        .setCurrentLeaderEpoch(leader.leaderEpoch())
-                        .setFetchOffset(offset)
-                        .setPartitionMaxBytes(maxBytes);
-        var ofTopic =
-                new FetchRequestData.FetchTopic()
-                        .setTopic(partition.topic())
-                        .setTopicId(Ids.wire(leader.topicId()))
-                        .setPartitions(List.of(ofPartition));
-        return new FetchRequestData()
-                .setReplicaId(NO_REPLICA)
-                .setMaxWaitMs(maxWaitMs)
-                .setMinBytes(1)
-                .setMaxBytes(maxBytes)
-                .setSessionEpoch(FULL_FETCH_EPOCH)
-                .setTopics(List.of(ofTopic));
-    }
-
-    private static Answer<Fetched> fetched(
-            FetchResponseData response, TopicPartition partition, Isolation isolation) {
-        if (Refusals.isError(response.errorCode())) {
-            return Refusals.of(response.errorCode(), null, "reading " + partition);
-        }
-        var answer = response.responses().getFirst().partitions().getFirst();
-        if (Refusals.isError(answer.errorCode())) {
-            return Refusals.of(answer.errorCode(), null, "reading " + partition);
-        }
-        ByteBuffer batches =
-                answer.records() instanceof MemoryRecords records
-                        ? records.buffer()
-                        : ByteBuffer.allocate(0);
-        boolean isCommitted = isolation == Isolation.COMMITTED;
-        return Answer.of(
-                new Fetched(
-                        CommittedBatches.of(batches, isCommitted ? aborted(answer) : List.of()),
-                        answer.highWatermark(),
-                        answer.logStartOffset(),
-                        isCommitted ? answer.lastStableOffset() : answer.highWatermark()));
-    }
-
-    private static List<Aborted> aborted(FetchResponseData.PartitionData answer) {
-        var aborted = answer.abortedTransactions();
-        return aborted == null || aborted.isEmpty()
-                ? List.of()
-                : aborted.stream()
-                        .map(each -> new Aborted(each.producerId(), each.firstOffset()))
-                        .toList();
+        return fetches.fetch(partition, offset, maxBytes, maxWaitMs, isolation);
     }
 
     @Override
@@ -299,19 +234,16 @@ public final class WirePartitions
             int timeoutMs,
             Class<R> responseType,
             BiFunction<R, TopicPartition, Answer<T>> read) {
-        return switch (leaders.of(partition)) {
-            case Answer.Refused<Leader> refused ->
-                    CompletableFuture.completedFuture(Answer.refused(refused.rejected()));
-            case Answer.Given<Leader> given ->
-                    client.send(
-                                    given.value().address(),
-                                    lane,
-                                    request.apply(given.value()),
-                                    timeoutMs,
-                                    responseType)
-                            .handle((response, failure) ->
-                                    read(response, failure, partition, read));
-        };
+        return leaders.of(partition)
+                .thenRequest(leader ->
+                        client.send(
+                                        leader.address(),
+                                        lane,
+                                        request.apply(leader),
+                                        timeoutMs,
+                                        responseType)
+                                .handle((response, failure) ->
+                                        read(response, failure, partition, read)));
     }
 
     private static <R, T> Answer<T> read(

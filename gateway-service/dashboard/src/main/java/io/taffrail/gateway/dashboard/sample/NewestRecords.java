@@ -5,8 +5,10 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -134,30 +136,27 @@ public final class NewestRecords {
                     if (bytesLeft <= 0) {
                         return "bytes";
                     }
-                    Answer<Fetched> answer =
-                            inTime(reader.fetch(part.partition, part.toOffset, FETCH_BYTES, 0));
-                    switch (answer) {
+                    switch (inTime(
+                            new ReadCursor(reader, part.partition, part.toOffset)
+                                    .read(FETCH_BYTES, 0))) {
                         case null -> {
                             return "time";
                         }
-                        case Answer.Refused<Fetched> refused ->
-                                part.problem = refused.rejected().message();
-                        case Answer.Given<Fetched> given -> {
-                            bytesLeft -= given.value().batches().remaining();
-                            take(part, given.value());
+                        case Read.Failure failure -> part.problem = failure.why().message();
+                        case Read.CaughtUp _ ->
+                                part.problem = "no record can be read at offset " + part.toOffset;
+                        case Read.Records read -> {
+                            bytesLeft -= read.fetched().batches().remaining();
+                            take(part, read);
                         }
                     }
                 }
             }
         }
 
-        private void take(SampledPart part, Fetched fetched) {
+        private void take(SampledPart part, Read.Records read) {
             try {
-                FetchedChunk chunk = FetchedChunk.read(part.partition, fetched, part.toOffset);
-                if (chunk.nextOffset() == part.toOffset) {
-                    part.problem = "no record can be read at offset " + part.toOffset;
-                    return;
-                }
+                FetchedChunk chunk = FetchedChunk.of(read, KnownSchemas.NONE);
                 long endOffset = part.endOffset == null ? 0 : part.endOffset;
                 chunk.walk((_, record) -> {
                     // Ignores records that were appended since the sample began.

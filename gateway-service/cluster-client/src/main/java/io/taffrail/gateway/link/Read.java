@@ -1,0 +1,94 @@
+package io.taffrail.gateway.link;
+
+import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.BatchReader;
+import io.taffrail.protocol.records.CorruptBatchException;
+import java.nio.ByteBuffer;
+
+/** The outcome of reading a partition at an offset. An empty response can mean three of these. */
+public sealed interface Read {
+
+    /**
+     * Everything between two offsets. The range may have no record: compaction, transaction markers
+     * and aborted transactions leave gaps.
+     *
+     * @param fetched its first batch may begin before {@code fromOffset}, and its last may be
+     *     incomplete
+     */
+    record Records(TopicPartition partition, Fetched fetched, long fromOffset, long nextOffset)
+            implements Read {
+
+        /** Visits the records of the range in order, until the visitor returns false. */
+        public void forEach(Visitor visitor) throws CorruptBatchException {
+            ByteBuffer bytes = fetched.batches();
+            var header = new BatchHeader();
+            try (var batch = BatchReader.ofStored()) {
+                for (int at = bytes.position();
+                        header.wrapIfWhole(bytes, at);
+                        at += header.sizeInBytes()) {
+                    if (!header.isCrcValid()) {
+                        throw new CorruptBatchException(
+                                header + " of " + partition + " does not match its checksum");
+                    }
+                    if (header.isControl() || header.lastOffset() < fromOffset) {
+                        continue;
+                    }
+                    batch.open(bytes, at);
+                    while (batch.next()) {
+                        if (batch.offset() >= fromOffset && !visitor.visit(batch)) {
+                            return;
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    /** The leader has nothing at this offset that the reader may see now. */
+    record CaughtUp() implements Read {}
+
+    /** Nothing was read, and there may be records. */
+    sealed interface Failure extends Read {
+        Rejected why();
+    }
+
+    /** A retry may succeed: the leader is moving, opening its log or newly elected. */
+    record NotAvailable(Rejected why) implements Failure {}
+
+    /** The offset is before the start of the log or after its end. */
+    record OutOfRange(Rejected why) implements Failure {}
+
+    /** A retry would fail too: the topic is deleted, or its only copy is damaged. */
+    record Failed(Rejected why) implements Failure {}
+
+    /** Receives a reader that is positioned on a record. */
+    @FunctionalInterface
+    interface Visitor {
+        /**
+         * @return whether to continue
+         */
+        boolean visit(BatchReader record) throws CorruptBatchException;
+    }
+
+    /** Classifies the error of a fetch or of a request for offsets. */
+    static Failure failure(Rejected why) {
+        Rejection reason = why.reason();
+        if (reason == Rejection.OFFSET_OUT_OF_RANGE) {
+            return new OutOfRange(why);
+        }
+        return reason.isRetriable() && !reason.isUnknownTopic()
+                ? new NotAvailable(why)
+                : new Failed(why);
+    }
+
+    static boolean isRetriable(Rejected why) {
+        return failure(why) instanceof NotAvailable;
+    }
+
+    static Rejected corrupt(CorruptBatchException e) {
+        return new Rejected(Rejection.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
+    }
+}

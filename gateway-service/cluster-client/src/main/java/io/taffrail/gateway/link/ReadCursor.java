@@ -1,0 +1,100 @@
+package io.taffrail.gateway.link;
+
+import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.runtime.Backoff;
+import io.taffrail.protocol.records.BatchHeader;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A position in a partition. It is the only code that interprets fetch responses. One read at a
+ * time, from any thread.
+ */
+public final class ReadCursor {
+
+    private static final Backoff BACKOFF = new Backoff(5, 1_000);
+
+    /** About four seconds in total, which covers a leader election. */
+    private static final int ATTEMPTS_MAX = 12;
+
+    private final PartitionReader reader;
+    private final TopicPartition partition;
+    private long position;
+    private long knownEndOffset;
+
+    public ReadCursor(PartitionReader reader, TopicPartition partition, long position) {
+        this.reader = reader;
+        this.partition = partition;
+        this.position = position;
+    }
+
+    /**
+     * Declares that the log has reached this offset, so that the cursor is never caught up before
+     * it.
+     */
+    public ReadCursor knowingEnd(long endOffset) {
+        knownEndOffset = endOffset;
+        return this;
+    }
+
+    /** The offset of the next read. */
+    public long position() {
+        return position;
+    }
+
+    /**
+     * Reads once, and advances past what was read. The first batch is returned whole, whatever its
+     * size.
+     */
+    public CompletableFuture<Read> read(int maxBytes, int maxWaitMs) {
+        return reader.fetch(partition, position, maxBytes, maxWaitMs)
+                .thenApply(response -> response.<Read>fold(this::advance, Read::failure));
+    }
+
+    /** Reads what is there now, and retries while the partition is not available. Blocks. */
+    public Read next(int maxBytes) {
+        for (int attempt = 1; ; attempt++) {
+            Read read = read(maxBytes, 0).join();
+            if (!(read instanceof Read.NotAvailable)
+                    || attempt == ATTEMPTS_MAX
+                    || Thread.currentThread().isInterrupted()) {
+                return read;
+            }
+            reader.sleeper().sleep(BACKOFF.delayMs(attempt));
+        }
+    }
+
+    private Read advance(Fetched fetched) {
+        ByteBuffer bytes = fetched.batches();
+        long from = position;
+        if (bytes.hasRemaining()) {
+            var header = new BatchHeader();
+            for (int at = bytes.position();
+                    header.wrapIfWhole(bytes, at);
+                    at += header.sizeInBytes()) {
+                position = Math.max(position, header.nextOffset());
+            }
+        } else {
+            // Compaction has removed everything up to the end.
+            position = Math.max(position, fetched.endOffset());
+        }
+        if (position > from) {
+            return new Read.Records(partition, fetched, from, position);
+        }
+        // A broker reports no high watermark while it opens the log, or has just been elected.
+        boolean isAtEnd =
+                fetched.highWatermark() >= 0 && from >= knownEndOffset && !bytes.hasRemaining();
+        return isAtEnd
+                ? new Read.CaughtUp()
+                : new Read.NotAvailable(
+                        new Rejected(
+                                Rejection.OFFSET_NOT_AVAILABLE,
+                                "the leader of "
+                                        + partition
+                                        + " cannot serve offset "
+                                        + from
+                                        + " yet: retry"));
+    }
+}

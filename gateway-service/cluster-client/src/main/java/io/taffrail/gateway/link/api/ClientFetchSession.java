@@ -1,0 +1,125 @@
+package io.taffrail.gateway.link.api;
+
+import io.taffrail.gateway.link.Isolation;
+import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.protocol.api.Ids;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
+import org.apache.kafka.common.message.FetchRequestData.ForgottenTopic;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+
+/**
+ * The client side of a fetch session (KIP-227): a request lists only what has changed. One request
+ * at a time.
+ */
+final class ClientFetchSession {
+
+    private static final int RESPONSE_BYTES_MAX = 16 << 20;
+
+    private Map<Key, Position> positions = Map.of();
+
+    /** A response omits the partitions whose offsets are as last reported. */
+    private final Map<Key, Fetched> reported = new HashMap<>();
+
+    private int id;
+    private int epoch;
+
+    record Key(UUID topicId, int partition) {}
+
+    record Position(long offset, int maxBytes, int leaderEpoch) {}
+
+    /** The next request, after which the session has exactly these positions. */
+    FetchRequestData request(Map<Key, Position> wanted, int maxWaitMs, Isolation isolation) {
+        if (epoch == 0) {
+            positions = Map.of();
+            reported.clear();
+        }
+        FetchRequestData request =
+                request(maxWaitMs, isolation)
+                        .setMaxBytes(RESPONSE_BYTES_MAX)
+                        .setSessionId(id)
+                        .setSessionEpoch(epoch);
+        Map<UUID, FetchTopic> changed = new LinkedHashMap<>();
+        wanted.forEach((key, position) -> {
+            if (!position.equals(positions.get(key))) {
+                changed.computeIfAbsent(key.topicId(), ClientFetchSession::topic)
+                        .partitions()
+                        .add(partition(key, position));
+            }
+        });
+        Map<UUID, ForgottenTopic> removed = new LinkedHashMap<>();
+        for (Key key : positions.keySet()) {
+            if (!wanted.containsKey(key)) {
+                reported.remove(key);
+                removed.computeIfAbsent(
+                                key.topicId(),
+                                topicId -> new ForgottenTopic().setTopicId(Ids.wire(topicId)))
+                        .partitions()
+                        .add(key.partition());
+            }
+        }
+        positions = wanted;
+        return request.setTopics(List.copyOf(changed.values()))
+                .setForgottenTopicsData(List.copyOf(removed.values()));
+    }
+
+    /** A request without a session and without partitions. */
+    static FetchRequestData request(int maxWaitMs, Isolation isolation) {
+        return new FetchRequestData()
+                .setReplicaId(WirePartitions.NO_REPLICA)
+                .setMaxWaitMs(maxWaitMs)
+                .setMinBytes(1)
+                .setIsolationLevel(isolation.code())
+                .setSessionEpoch(-1);
+    }
+
+    static FetchTopic topic(UUID topicId) {
+        return new FetchTopic().setTopicId(Ids.wire(topicId));
+    }
+
+    static FetchPartition partition(Key key, Position position) {
+        return new FetchPartition()
+                .setPartition(key.partition())
+                .setCurrentLeaderEpoch(position.leaderEpoch())
+                .setFetchOffset(position.offset())
+                .setPartitionMaxBytes(position.maxBytes());
+    }
+
+    /** Returns the partitions that have records or an error. */
+    Map<Key, PartitionData> accept(FetchResponseData response, Isolation isolation) {
+        // A broker without a free slot returns session 0, and the next request is a full one.
+        id = response.sessionId();
+        epoch = id == 0 ? 0 : epoch % Integer.MAX_VALUE + 1;
+        Map<Key, PartitionData> results = new HashMap<>();
+        for (var topic : response.responses()) {
+            for (PartitionData data : topic.partitions()) {
+                var key = new Key(Ids.java(topic.topicId()), data.partitionIndex());
+                reported.put(key, WireFetches.fetched(data, ByteBuffer.allocate(0), isolation));
+                if (Refusals.isError(data.errorCode())
+                        || WireFetches.batches(data).hasRemaining()) {
+                    results.put(key, data);
+                }
+            }
+        }
+        return results;
+    }
+
+    /** The offsets of a partition without its records; -1 while the broker has reported none. */
+    Fetched offsets(Key key) {
+        Fetched known = reported.get(key);
+        return known == null ? new Fetched(ByteBuffer.allocate(0), -1, -1) : known;
+    }
+
+    /** The next request is a full one, and replaces the session. */
+    void reset() {
+        epoch = 0;
+    }
+}

@@ -1,0 +1,81 @@
+package io.taffrail.gateway.produce;
+
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.runtime.Backoff;
+
+/**
+ * The attempts to append one batch, and the rule for its sequence numbers. Once an attempt may have
+ * been appended, the batch is only ever sent again unchanged, and unless it then succeeds, its
+ * producer id is never used again: the next batch would be dropped as a duplicate.
+ */
+final class AppendAttempts {
+
+    private static final Backoff BACKOFF = new Backoff(20, 500);
+
+    /** Enough for another replica to take over. A full disk without one is reported soon. */
+    private static final long STORAGE_ERROR_MS_MAX = 3_000;
+
+    private final long startMs;
+    private final long timeoutMs;
+    private int failures;
+    private boolean isUncertain;
+
+    /** What to do after a failed attempt. */
+    enum Next {
+        /** Send the same bytes after {@link #backoffMs}. */
+        RETRY,
+        /** The batch is not in the log: send it under a new producer id. */
+        NEW_PRODUCER,
+        /** An earlier attempt was appended. */
+        DONE,
+        FAIL
+    }
+
+    AppendAttempts(long startMs, long timeoutMs) {
+        this.startMs = startMs;
+        this.timeoutMs = timeoutMs;
+    }
+
+    Next onRejected(Rejection reason, long nowMs) {
+        isUncertain |= reason.mayHaveAppended();
+        if (reason == Rejection.DUPLICATE_SEQUENCE_NUMBER) {
+            return Next.DONE;
+        }
+        boolean isLate =
+                !countFailure(nowMs)
+                        || (reason == Rejection.KAFKA_STORAGE_ERROR
+                                && nowMs - startMs >= STORAGE_ERROR_MS_MAX);
+        if (isLate) {
+            return Next.FAIL;
+        }
+        if (reason.isProducerMismatch()) {
+            return isUncertain ? Next.FAIL : Next.NEW_PRODUCER;
+        }
+        return reason.isRetriable() ? Next.RETRY : Next.FAIL;
+    }
+
+    /** Returns whether there is time for another attempt. */
+    boolean countFailure(long nowMs) {
+        failures++;
+        return nowMs - startMs < timeoutMs;
+    }
+
+    long backoffMs() {
+        return BACKOFF.delayMs(failures);
+    }
+
+    /** Whether the batch may be in the log. */
+    boolean isUncertain() {
+        return isUncertain;
+    }
+
+    /** The error for the sender. The last error alone could suggest that nothing was stored. */
+    Rejected failure(Rejected last) {
+        return isUncertain && !last.reason().mayHaveAppended()
+                ? new Rejected(
+                        last.reason().isRetriable() ? last.reason() : Rejection.REQUEST_TIMED_OUT,
+                        last.message() + " (an earlier attempt may have stored the records)")
+                : last;
+    }
+}
