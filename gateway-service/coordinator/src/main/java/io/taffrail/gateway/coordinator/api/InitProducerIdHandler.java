@@ -36,7 +36,8 @@ final class InitProducerIdHandler implements ApiHandler {
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(InitProducerIdRequestData.class);
-        if (request.transactionalId() != null && request.transactionalId().isEmpty()) {
+        boolean isPartial = (request.producerId() == NONE) != (request.producerEpoch() == NONE);
+        if (isPartial || "".equals(request.transactionalId())) {
             exchange.respond(refusal(Errors.INVALID_REQUEST.code()));
             return;
         }

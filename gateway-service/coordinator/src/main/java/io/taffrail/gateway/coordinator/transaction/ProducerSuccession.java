@@ -27,9 +27,12 @@ sealed interface ProducerSuccession {
         }
         ProducerIdentity expected = begin.expected();
         if (expected != null && !known.isOf(expected)) {
-            return isRepeated(known, expected)
+            if (!isRepeated(known, expected)) {
+                return new Refused(fenced(begin, expected));
+            }
+            return known.status() == TransactionStatus.EMPTY
                     ? new Unchanged(known)
-                    : new Refused(fenced(begin, expected));
+                    : new Taken(known.emptied(begin.timeoutMs(), nowMs));
         }
         if (known.status() == TransactionStatus.ONGOING) {
             return new MustAbort(known);

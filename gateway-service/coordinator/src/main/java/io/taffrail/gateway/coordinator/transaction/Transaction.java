@@ -83,6 +83,23 @@ public record Transaction(
                 false);
     }
 
+    /** The producer starts over in the epoch that the end of its last transaction gave it. */
+    Transaction emptied(int newTimeoutMs, long nowMs) {
+        return new Transaction(
+                transactionalId,
+                producerId,
+                producerEpoch,
+                previousProducerId,
+                NONE,
+                lastEpoch,
+                newTimeoutMs,
+                TransactionStatus.EMPTY,
+                Set.of(),
+                NONE,
+                nowMs,
+                false);
+    }
+
     Transaction with(Collection<TopicPartition> more, long nowMs) {
         boolean isOpen = status == TransactionStatus.ONGOING;
         var all = new LinkedHashSet<TopicPartition>(isOpen ? partitions : Set.of());

@@ -1,0 +1,88 @@
+package io.taffrail.bench.conformance;
+
+import io.taffrail.bench.LoadOptions;
+import io.taffrail.bench.conformance.Sequence.Step;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+
+/** Compares Taffrail's results with those of a live Kafka, or with recorded ones. */
+public final class Conformance {
+
+    /**
+     * @param deliberate how often each deliberate difference occurred
+     * @param unexplained the transcript of each sequence with another difference, up to it
+     */
+    public record Report(int steps, Map<String, Integer> deliberate, List<String> unexplained) {}
+
+    private Conformance() {}
+
+    public static void main(String[] args) throws Exception {
+        var options = new LoadOptions(args, "kafka", "taffrail", "sequences", "record");
+        List<String> kafka = results(options.text("kafka"), options.count("sequences", 2_000));
+        String file = options.text("record", "");
+        if (!file.isEmpty()) {
+            Files.write(Path.of(file), kafka);
+            return;
+        }
+        Report report = compare(options.text("taffrail"), kafka);
+        report.unexplained().forEach(System.out::println);
+        System.out.printf(
+                "sequences=%d steps=%d unexplained=%d deliberate=%s%n",
+                kafka.size(), report.steps(), report.unexplained().size(), report.deliberate());
+        System.exit(report.unexplained().isEmpty() ? 0 : 1);
+    }
+
+    /** One line per seed, with the results of its steps separated by spaces. */
+    private static List<String> results(String bootstrap, int sequences)
+            throws ExecutionException, InterruptedException {
+        return ClusterRun.of(bootstrap, sequences).stream()
+                .map(steps -> steps.stream().map(Step::result).collect(Collectors.joining(" ")))
+                .toList();
+    }
+
+    public static Report compare(String taffrail, Path recorded)
+            throws IOException, ExecutionException, InterruptedException {
+        return compare(taffrail, Files.readAllLines(recorded));
+    }
+
+    private static Report compare(String taffrail, List<String> kafka)
+            throws ExecutionException, InterruptedException {
+        List<List<Step>> ours = ClusterRun.of(taffrail, kafka.size());
+        Map<String, Integer> deliberate = new TreeMap<>();
+        List<String> unexplained = new ArrayList<>();
+        int compared = 0;
+        for (int index = 0; index < ours.size(); index++) {
+            List<Step> steps = ours.get(index);
+            List<String> expected = List.of(kafka.get(index).split(" ", -1));
+            var transcript = new StringBuilder("seed " + (index + 1) + "\n");
+            for (int i = 0; i < steps.size(); i++) {
+                Step step = steps.get(i);
+                String theirs = i < expected.size() ? expected.get(i) : "nothing";
+                compared++;
+                transcript.append("  ").append(step.request()).append(" -> ").append(step.result());
+                if (!step.result().equals(theirs)) {
+                    transcript.append(", but Kafka: ").append(theirs);
+                    DeliberateDifference known =
+                            DeliberateDifference.of(steps.subList(0, i), step, theirs);
+                    if (known == null) {
+                        unexplained.add(transcript + " UNEXPLAINED");
+                        break;
+                    }
+                    deliberate.merge(known.name(), 1, Integer::sum);
+                    if (known == DeliberateDifference.FENCED_END) {
+                        break;
+                    }
+                }
+                transcript.append('\n');
+            }
+        }
+        return new Report(compared, deliberate, unexplained);
+    }
+}
