@@ -149,7 +149,7 @@ public final class Tables implements TableSource, AutoCloseable {
             TopicTable table = tableOf(name, topic);
             Answer<Map<TopicPartition, TablePart>> answer =
                     table.now(partitions, atLeast, deadlineNs);
-            boolean mayBeOther = table.isOver() && passesBy(answer);
+            boolean mayBeOther = table.isOver() && isNotKnownYet(answer);
             if (!mayBeOther || clock.nanoTime() - deadlineNs >= 0) {
                 return answer;
             }
@@ -158,12 +158,12 @@ public final class Tables implements TableSource, AutoCloseable {
     }
 
     /** Whether another table may have no such end: brokers hear of a new topic a moment later. */
-    private static boolean passesBy(Answer<?> answer) {
-        return answer instanceof Answer.Refused<?>(Rejected rejected)
-                && switch (rejected.reason()) {
-                    case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, LEADER_NOT_AVAILABLE -> true;
-                    default -> false;
-                };
+    private static boolean isNotKnownYet(Answer<?> answer) {
+        return answer.fold(
+                _ -> false,
+                why ->
+                        why.reason().isUnknownTopic()
+                                || why.reason() == Rejection.LEADER_NOT_AVAILABLE);
     }
 
     /** Starts to read the table, if the topic is one, and does not wait for it. */
@@ -177,7 +177,7 @@ public final class Tables implements TableSource, AutoCloseable {
     @Nullable UUID topicId(String topic) {
         TopicImage image = metadata.image().topic(topic);
         return image == null ? null : image.id();
-}
+    }
 
     @Override
     public boolean isCompacted(String topic) {

@@ -90,8 +90,6 @@ class BatchSearchTest {
             assertThat(search.search(batches, 1, 5, _ -> false)).isEqualTo(2);
             assertThat(search.search(batches, 2, 4, _ -> true)).isEqualTo(4);
         }
-        assertThat(BatchSearch.nextOffset(batches, 0)).isEqualTo(5);
-        assertThat(BatchSearch.nextOffset(batches.slice(0, 80), 0)).isZero();
     }
 
     @Test

@@ -8,7 +8,8 @@ import io.taffrail.gateway.access.ReadRight;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.MemoryCluster;
-import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.StatelessReader.Slice;
@@ -60,8 +61,8 @@ class CompactedLogTest {
     }
 
     private FetchedChunk fetch(long offset) throws Exception {
-        var answer = (Answer.Given<Fetched>) cluster.fetch(ORDERS, offset, 10_000, 0).join();
-        return FetchedChunk.read(ORDERS, answer.value(), offset);
+        var read = (Read.Records) new ReadCursor(cluster, ORDERS, offset).next(10_000);
+        return FetchedChunk.of(read, KnownSchemas.NONE);
     }
 
     private static List<Long> offsets(FetchedChunk chunk) {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.records.RecordHeader;
@@ -99,8 +102,11 @@ class RecordFilterTest {
                                 + "\"at\":\"2026-11-20T10:00:00Z\","
                                 + "\"shop\":\"Zo\\u00eb \\u0026 Co\"}"),
                 List.of(new RecordHeader("h", bytes("v"))));
-        return FetchedChunk.read(
-                new TopicPartition("orders", 0), new Fetched(writer.build(), 1, 0), 0);
+        var fetched = new Fetched(writer.build(), 1, 0);
+        long next = new BatchHeader().wrap(fetched.batches(), 0).nextOffset();
+        return FetchedChunk.of(
+                new Read.Records(new TopicPartition("orders", 0), fetched, 0, next),
+                KnownSchemas.NONE);
     }
 
     private static byte[] bytes(String text) {

@@ -5,63 +5,114 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
-import io.taffrail.gateway.link.PartitionWriter;
 import io.taffrail.gateway.link.PartitionWriter.Produced;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.transaction.VirtualTime;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.RecordHeader;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 
 class PartitionLaneTest {
 
+    private final VirtualTime time = new VirtualTime();
+    private final ByteBudget budget = new ByteBudget(1 << 20);
     private final List<String> sent = new ArrayList<>();
     private final List<Rejection> rejections = new ArrayList<>();
+    private final List<String> log = new ArrayList<>();
+    private final Map<Integer, String> outcomes = new TreeMap<>();
     private long producers;
 
-    private final Deliveries ignored =
+    private final Deliveries sink =
             new Deliveries() {
                 @Override
                 public void delivered(
-                        int firstTag, int count, int partition, long baseOffset, long timeMs) {}
+                        int firstTag, int count, int partition, long baseOffset, long timeMs) {
+                    for (int i = 0; i < count; i++) {
+                        outcomes.put(firstTag + i, "at " + (baseOffset + i));
+                    }
+                }
 
                 @Override
-                public void refused(int firstTag, int count, Rejected rejected) {}
+                public void refused(int firstTag, int count, Rejected rejected) {
+                    for (int i = 0; i < count; i++) {
+                        outcomes.put(firstTag + i, rejected.reason().name());
+                    }
+                }
             };
 
-    /** Sends two records, of which the broker rejects the first. */
-    private void sendTwo(Rejection first) {
-        rejections.add(first);
-        PartitionWriter writer =
-                (_, batch, _, _) -> {
-                    var header = new BatchHeader().wrap(batch, batch.position());
-                    sent.add(header.producerId() + ":" + header.baseSequence());
-                    return CompletableFuture.completedFuture(
-                            rejections.isEmpty()
-                                    ? Answer.of(new Produced(0, -1))
-                                    : Answer.refused(rejections.removeFirst(), "by the test"));
-                };
-        var time = new VirtualTime();
-        var lane =
-                new PartitionLane(
-                        new TopicPartition("t", 0),
-                        Acks.ALL,
-                        writer,
-                        new ProducerIds(() ->
-                                CompletableFuture.completedFuture(
-                                        Answer.of(new ProducerIdentity(++producers, (short) 0)))),
-                        new ByteBudget(1 << 20),
-                        new ProducerLimits(1 << 20, 1_000, 5_000),
-                        time,
-                        time.new SteppedLoop());
-        for (int i = 0; i < 2; i++) {
-            lane.append(new NewRecord(null, new byte[1], List.of(), 0, 5), ignored, i, 0, 1 << 20);
-            lane.kick();
+    private final PartitionLane lane =
+            new PartitionLane(
+                    new TopicPartition("t", 0),
+                    Acks.ALL,
+                    (_, batch, _, _) -> CompletableFuture.completedFuture(produce(batch)),
+                    new ProducerIds(() ->
+                            CompletableFuture.completedFuture(
+                                    Answer.of(new ProducerIdentity(++producers, (short) 0)))),
+                    budget,
+                    new ProducerLimits(1 << 20, 1_000, 5_000),
+                    time,
+                    time.new SteppedLoop());
+
+    /** A broker that rejects every batch with a value that starts with "bad". */
+    private Answer<Produced> produce(ByteBuffer batch) {
+        var header = new BatchHeader().wrap(batch, batch.position());
+        sent.add(header.producerId() + ":" + header.baseSequence());
+        if (!rejections.isEmpty()) {
+            return Answer.refused(rejections.removeFirst(), "by the test");
         }
+        List<String> values = new ArrayList<>();
+        for (var record : MemoryRecords.readableRecords(batch.duplicate()).records()) {
+            assertThat(record.headers()[0].key()).isEqualTo("é");
+            assertThat(record.timestamp()).isEqualTo(5);
+            values.add(StandardCharsets.UTF_8.decode(record.value()).toString());
+        }
+        if (values.stream().anyMatch(value -> value.startsWith("bad"))) {
+            return Answer.refused(Rejection.INVALID_RECORD, "by the test");
+        }
+        log.addAll(values);
+        return Answer.of(new Produced(log.size() - values.size(), -1));
+    }
+
+    private void send(String... values) {
+        int tag = outcomes.size();
+        for (String value : values) {
+            assertThat(budget.take(10)).isTrue();
+            lane.append(
+                    new NewRecord(
+                            null,
+                            value.getBytes(StandardCharsets.UTF_8),
+                            List.of(new RecordHeader("é", null)),
+                            0,
+                            5),
+                    sink,
+                    tag++,
+                    10,
+                    1 << 20);
+        }
+        int expected = tag;
+        lane.kick();
+        time.runUntil(() -> outcomes.size() == expected);
+    }
+
+    @Test
+    void aBatchIsSentAgainUnchangedAfterTheLeadersDiskHasFailed() {
+        rejections.add(Rejection.KAFKA_STORAGE_ERROR);
+
+        send("a");
+        send("b");
+
+        assertThat(sent).containsExactly("1:0", "1:0", "1:1");
     }
 
     /**
@@ -69,16 +120,53 @@ class PartitionLaneTest {
      * duplicate.
      */
     @Test
-    void aSequenceIsNotReusedAfterTheLeadersDiskHasFailed() {
-        sendTwo(Rejection.KAFKA_STORAGE_ERROR);
+    void aSequenceIsNotReusedWhileItsOutcomeIsUnknown() {
+        rejections.addAll(Collections.nCopies(100, Rejection.KAFKA_STORAGE_ERROR));
 
-        assertThat(sent).containsExactly("1:0", "2:0");
+        send("a");
+        rejections.clear();
+        send("b");
+
+        assertThat(outcomes.values()).containsExactly("KAFKA_STORAGE_ERROR", "at 0");
+        assertThat(sent.getLast()).isEqualTo("2:0");
     }
 
     @Test
     void anInvalidBatchCostsNoProducerId() {
-        sendTwo(Rejection.INVALID_RECORD);
+        send("bad");
+        send("a");
 
         assertThat(sent).containsExactly("1:0", "1:0");
+    }
+
+    @Test
+    void onlyTheOffendingRecordsOfABatchFail() {
+        send("a", "bad 1", "b", "c", "d", "bad 2", "e");
+
+        assertThat(log).containsExactly("a", "b", "c", "d", "e");
+        assertThat(outcomes.values())
+                .containsExactly(
+                        "at 0", "INVALID_RECORD", "at 1", "at 2", "at 3", "INVALID_RECORD", "at 4");
+        assertThat(budget.takenBytes()).isZero();
+    }
+
+    @Test
+    void aBatchThatMayBeInTheLogIsNeitherDividedNorReportedAsInvalid() {
+        rejections.addAll(List.of(Rejection.NETWORK_EXCEPTION, Rejection.MESSAGE_TOO_LARGE));
+
+        send("a", "b");
+
+        assertThat(log).isEmpty();
+        assertThat(outcomes.values()).containsOnly("REQUEST_TIMED_OUT");
+    }
+
+    @Test
+    void aForgottenProducerIsReplacedWhenNothingWasAppended() {
+        rejections.addAll(List.of(Rejection.LEADER_NOT_AVAILABLE, Rejection.UNKNOWN_PRODUCER_ID));
+
+        send("a");
+
+        assertThat(sent).containsExactly("1:0", "1:0", "2:0");
+        assertThat(log).containsExactly("a");
     }
 }

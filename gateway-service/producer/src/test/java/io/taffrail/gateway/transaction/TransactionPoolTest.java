@@ -234,7 +234,7 @@ class TransactionPoolTest {
 
         Rejected why = refusal(outcome(pool(none).write(pair("a"))));
 
-        assertThat(TransactionPorts.mayPass(why)).isTrue();
+        assertThat(TransactionPorts.mayRunAgain(why)).isTrue();
         assertThat(transactions.committed(ORDERS)).isEmpty();
     }
 

@@ -55,7 +55,7 @@ final class OpenTransactions {
             if (stableOffset > offset || stableOffset == end(partition, Isolation.UNCOMMITTED)) {
                 return true;
             }
-            LockSupport.parkNanos(1_000_000L * (PAUSE_MS << attempt));
+            reader.sleeper().sleep(BACKOFF.delayMs(attempt + 1));
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }

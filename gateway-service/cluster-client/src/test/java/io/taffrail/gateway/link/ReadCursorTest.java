@@ -1,0 +1,87 @@
+package io.taffrail.gateway.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.taffrail.gateway.link.PartitionReader.Fetched;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.runtime.Sleeper;
+import io.taffrail.protocol.records.BatchWriter;
+import io.taffrail.protocol.records.Compression;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class ReadCursorTest {
+
+    private static final TopicPartition PARTITION = new TopicPartition("t", 0);
+
+    private final List<Answer<Fetched>> responses = new ArrayList<>();
+
+    /** Repeats its last response. */
+    private final PartitionReader reader =
+            new PartitionReader() {
+                @Override
+                public CompletableFuture<Answer<Fetched>> fetch(
+                        TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
+                    return CompletableFuture.completedFuture(
+                            responses.size() > 1 ? responses.removeFirst() : responses.getFirst());
+                }
+
+                @Override
+                public CompletableFuture<Answer<Long>> offset(
+                        TopicPartition partition, long timestampMs) {
+                    throw new UnsupportedOperationException();
+                }
+
+                @Override
+                public Sleeper sleeper() {
+                    return _ -> {};
+                }
+            };
+
+    private static Answer<Fetched> empty(long highWatermark) {
+        return Answer.of(new Fetched(ByteBuffer.allocate(0), highWatermark, 0));
+    }
+
+    private ReadCursor at(long offset, Answer<Fetched> response) {
+        responses.clear();
+        responses.add(response);
+        return new ReadCursor(reader, PARTITION, offset);
+    }
+
+    @Test
+    void anEmptyResponseHasThreeMeanings() {
+        assertThat(at(7, empty(7)).next(1)).isInstanceOf(Read.CaughtUp.class);
+        assertThat(at(7, empty(-1)).next(1)).isInstanceOf(Read.NotAvailable.class);
+        assertThat(at(7, empty(7)).knowingEnd(8).next(1)).isInstanceOf(Read.NotAvailable.class);
+        ReadCursor compacted = at(7, empty(12));
+        assertThat(compacted.next(1)).isInstanceOf(Read.Records.class);
+        assertThat(compacted.position()).isEqualTo(12);
+    }
+
+    @Test
+    void anIncompleteBatchMovesNothing() {
+        var writer = new BatchWriter(Compression.NONE, 1_000);
+        writer.append(1, null, new byte[100], List.of());
+        ReadCursor cursor = at(0, Answer.of(new Fetched(writer.build().slice(0, 80), 1, 0)));
+
+        assertThat(cursor.next(1)).isInstanceOf(Read.NotAvailable.class);
+        assertThat(cursor.position()).isZero();
+    }
+
+    @Test
+    void aReadOutlastsAnElectionButNotADeletion() {
+        ReadCursor cursor = at(3, Answer.refused(Rejection.NOT_LEADER_OR_FOLLOWER, ""));
+        responses.addAll(
+                List.of(
+                        empty(-1),
+                        empty(3),
+                        Answer.refused(Rejection.UNKNOWN_TOPIC_ID, ""),
+                        empty(3)));
+
+        assertThat(cursor.next(1)).isInstanceOf(Read.CaughtUp.class);
+        assertThat(cursor.next(1)).isInstanceOf(Read.Failed.class);
+    }
+}
