@@ -64,6 +64,12 @@ const PROMISES = {
     await page.locator("input[type=datetime-local]").first().fill("2020-02-29T12:30");
     await page.waitForURL(/from=2020-02-29T07%3A00%3A00.000Z/);
   },
+  "a picked time replaces one whose milliseconds end in zero": async (open) => {
+    const page = await open(`${list}?from=2021-03-04T05:06:07.120Z`);
+    await rows(page).nth(1).waitFor();
+    await page.locator("input[type=datetime-local]").first().fill("2020-02-29T12:30");
+    await page.waitForURL(/from=2020-02-29T07%3A00%3A00.000Z/);
+  },
   "what cannot be understood is refused with an example": async (open) => {
     const page = await open(`${list}?from=10m`);
     await page.getByLabel("To time").fill("half past nine");

@@ -61,8 +61,11 @@ export function shownTime(word: string): string {
   return `${day(ms)} ${clockMs(ms).replace(/\.000$/, "").replace(/^(\d\d:\d\d):00$/, "$1")}`;
 }
 
-/** The same for a browser's picker of dates and times. */
+/**
+ * The same for a browser's picker, in whole seconds. It must be in the form that the browser normalizes to:
+ * React would take the difference for an edit, and undo the time that was just picked.
+ */
 export function pickerValue(word: string | undefined): string {
   const shown = word === undefined ? "" : shownTime(word);
-  return /^\d{4}-\d\d-\d\d \d\d:\d\d/.test(shown) ? shown.replace(" ", "T") : "";
+  return /^\d{4}-\d\d-\d\d \d\d:\d\d/.test(shown) ? shown.replace(" ", "T").replace(/\.\d+$/, "").replace(/(T\d\d:\d\d):00$/, "$1") : "";
 }

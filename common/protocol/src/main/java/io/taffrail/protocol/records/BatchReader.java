@@ -70,11 +70,6 @@ public final class BatchReader implements AutoCloseable {
         this(recordBytesMax, decompressedBytesMax, Integer.MAX_VALUE);
     }
 
-    /** For batches that a broker has accepted: the limits are above those of any topic. */
-    public static BatchReader ofStored() {
-        return new BatchReader(256 << 20, 1L << 30);
-    }
-
     /**
      * @param bufferedBytesMax the longest compressed record or snappy block that fits into the heap
      */
