@@ -1,5 +1,6 @@
 package io.taffrail.bench.conformance;
 
+import io.taffrail.kernel.runtime.Clock;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
@@ -117,7 +118,7 @@ final class Requests {
     AbstractResponse produce(int version, Identity as, int partition, int sequence, int value) {
         var record =
                 new SimpleRecord(
-                        System.currentTimeMillis(),
+                        Clock.system().nowMs(),
                         name.getBytes(StandardCharsets.UTF_8),
                         Integer.toString(value).getBytes(StandardCharsets.UTF_8));
         var records =

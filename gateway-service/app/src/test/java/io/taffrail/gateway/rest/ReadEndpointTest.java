@@ -128,12 +128,21 @@ class ReadEndpointTest {
         addTopic("events", 3);
         try (var events = open("/topics/events/sse", "Last-Event-ID", "events:0=1")) {
             assertThat(events.readLine()).isEqualTo("retry: 2000");
+            assertThat(events.readLine()).isEqualTo("id: events:0=1");
             assertThat(next(events, "id: ")).isEqualTo("id: events:0=2");
             assertThat(events.readLine()).isEqualTo("event: record");
             assertThat(events.readLine()).startsWith("data: {").contains("\"offset\":1,");
             assertThat(next(events, "id: ")).isEqualTo("id: events:0=3");
             assertThat(next(events, "event: ")).isEqualTo("event: record");
             assertThat(next(events, "event: ")).isEqualTo("event: caught_up");
+        }
+    }
+
+    @Test
+    void anEventStreamHasAnIdBeforeItsFirstRecord() throws Exception {
+        addTopic("quiet", 5);
+        try (var events = open("/topics/quiet/sse")) {
+            assertThat(next(events, "id: ")).isEqualTo("id: quiet:0=5");
         }
     }
 

@@ -25,7 +25,7 @@ public sealed interface Read {
         public void forEach(Visitor visitor) throws CorruptBatchException {
             ByteBuffer bytes = fetched.batches();
             var header = new BatchHeader();
-            try (var batch = BatchReader.ofStored()) {
+            try (var batch = newReader()) {
                 for (int at = bytes.position();
                         header.wrapIfWhole(bytes, at);
                         at += header.sizeInBytes()) {
@@ -82,6 +82,11 @@ public sealed interface Read {
         return reason.isRetriable() && !reason.isUnknownTopic()
                 ? new NotAvailable(why)
                 : new Failed(why);
+    }
+
+    /** For batches that a broker has accepted: the limits are above those of any topic. */
+    static BatchReader newReader() {
+        return new BatchReader(256 << 20, 1L << 30);
     }
 
     static boolean isRetriable(Rejected why) {

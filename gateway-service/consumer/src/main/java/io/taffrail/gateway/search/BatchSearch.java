@@ -1,6 +1,7 @@
 package io.taffrail.gateway.search;
 
 import io.taffrail.gateway.filter.RecordMatcher;
+import io.taffrail.gateway.link.Read;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
@@ -26,7 +27,7 @@ final class BatchSearch implements AutoCloseable {
     }
 
     private final RecordMatcher matcher;
-    private BatchReader reader = BatchReader.ofStored();
+    private BatchReader reader = Read.newReader();
 
     /** Everything before it was searched. */
     private long next;
@@ -108,7 +109,7 @@ final class BatchSearch implements AutoCloseable {
     /** Gives back the memory of records that were unpacked. */
     void letGo() {
         reader.close();
-        reader = BatchReader.ofStored();
+        reader = Read.newReader();
     }
 
     /** Frees the codecs' buffers. */

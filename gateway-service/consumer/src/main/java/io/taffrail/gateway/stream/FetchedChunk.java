@@ -226,7 +226,7 @@ public final class FetchedChunk {
     public void walk(RecordVisitor visitor) throws CorruptBatchException {
         var header = new BatchHeader();
         int index = 0;
-        try (var reader = BatchReader.ofStored()) {
+        try (var reader = Read.newReader()) {
             for (int at = batches.position(); at < batchesEnd; at += header.sizeInBytes()) {
                 header.wrap(batches, at);
                 if (header.isControl() || header.lastOffset() < firstOffset) {

@@ -52,7 +52,9 @@ final class AppendAttempts {
         if (reason.isProducerMismatch()) {
             return isUncertain ? Next.FAIL : Next.NEW_PRODUCER;
         }
-        return reason.isRetriable() ? Next.RETRY : Next.FAIL;
+        // An exceeded quota is reported at once, so that the sender slows down.
+        boolean isRetried = reason.isRetriable() && reason != Rejection.THROTTLING_QUOTA_EXCEEDED;
+        return isRetried ? Next.RETRY : Next.FAIL;
     }
 
     /** Returns whether there is time for another attempt. */

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.produce;
 
+import io.taffrail.gateway.link.Read;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.BatchWriter;
@@ -74,7 +75,7 @@ final class GatheringBatch {
         var first = new GatheringBatch(Integer.MAX_VALUE, createdMs);
         var second = new GatheringBatch(Integer.MAX_VALUE, createdMs);
         int firstCount = BatchIdentity.recordCount(built) / 2;
-        try (var reader = BatchReader.ofStored()) {
+        try (var reader = Read.newReader()) {
             reader.open(built, built.position());
             for (int run = 0; run < runs; run++) {
                 for (int i = 0; i < counts[run] && reader.next(); i++) {

@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class RecordStream implements StreamConnection.Body {
 
     /** How soon a browser connects again. */
-    static final byte[] RECONNECT = "retry: 2000\n\n".getBytes(StandardCharsets.US_ASCII);
+    private static final String RETRY = "retry: 2000\n";
+
+    static final byte[] RECONNECT = (RETRY + "\n").getBytes(StandardCharsets.US_ASCII);
 
     private final Subscriptions subscriptions;
     private final GroupServices groups;
@@ -55,13 +57,7 @@ final class RecordStream implements StreamConnection.Body {
     public CompletableFuture<Void> start(OutputStream out) {
         try {
             if (isEvents) {
-                out.write(RECONNECT);
-                if (reader instanceof Reader.Alone(Subscription subscription)) {
-                    // A client that is disconnected before its first record resumes from here.
-                    out.write(
-                            ("id: " + subscription.resumeToken() + "\n\n")
-                                    .getBytes(StandardCharsets.UTF_8));
-                }
+                out.write(opening());
                 out.flush();
             }
         } catch (IOException e) {
@@ -84,6 +80,14 @@ final class RecordStream implements StreamConnection.Body {
                 yield ended;
             }
         };
+    }
+
+    /** The id lets a client resume that is disconnected before its first record. */
+    private byte[] opening() {
+        return reader instanceof Reader.Alone(Subscription subscription)
+                ? (RETRY + "id: " + subscription.resumeToken() + "\n\n")
+                        .getBytes(StandardCharsets.UTF_8)
+                : RECONNECT;
     }
 
     private static void run(GroupSubscription member, CompletableFuture<Void> ended) {
