@@ -2,6 +2,7 @@ package io.taffrail.gateway.app;
 
 import io.taffrail.gateway.consume.PullLimits;
 import io.taffrail.gateway.dashboard.OpenListeners;
+import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.lag.LagLimits;
 import io.taffrail.gateway.produce.ProducerLimits;
 import io.taffrail.gateway.rest.ConnectionBound;
@@ -19,8 +20,8 @@ import java.util.Map;
  * @param requestBytesMax what HTTP requests and their answers may hold in all
  * @param topicCreationTimeoutMs how long a new topic may take to get its leaders
  * @param streams how many answers may stay open, as server-sent events or NDJSON
- * @param tableBytes what the tables of compacted topics may take in all
- * @param keyBytes what the idempotency keys of requests may take in all
+ * @param tableSpace for the indexes of compacted topics
+ * @param keySpace for the index of idempotency keys
  * @param pulls bounds on REST consumers
  * @param lags bounds on what is measured of groups
  * @param listensOn the addresses of its own listeners
@@ -35,8 +36,8 @@ public record GatewayConfig(
         FeedLimits fetches,
         SocketLimits sockets,
         ConnectionBound streams,
-        long tableBytes,
-        long keyBytes,
+        IndexSpace tableSpace,
+        IndexSpace keySpace,
         PullLimits pulls,
         LagLimits lags,
         OpenListeners.Bound listensOn) {

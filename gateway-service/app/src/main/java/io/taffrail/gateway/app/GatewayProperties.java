@@ -8,6 +8,8 @@ import io.taffrail.gateway.consume.PullLimits;
 import io.taffrail.gateway.dashboard.OpenListeners;
 import io.taffrail.gateway.dashboard.Strangers;
 import io.taffrail.gateway.dashboard.connect.ConnectAddress;
+import io.taffrail.gateway.keys.IndexFiles;
+import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.lag.LagLimits;
 import io.taffrail.gateway.origin.AllowedOrigins;
 import io.taffrail.gateway.produce.ProducerLimits;
@@ -60,6 +62,10 @@ import org.springframework.util.unit.DataSize;
  * @param fetchWait how long a fetch waits at the end of a partition; clients see no difference
  * @param ringBytes the batches of each streamed partition that are kept for subscribers that are
  *     slightly behind; subscribers further behind read by themselves
+ * @param indexDir the directory for scratch files of table and idempotency indexes that outgrow
+ *     their share of the heap; the temporary directory by default
+ * @param indexBytesMax the limit for the indexes of all tables, and separately for all idempotency
+ *     keys; about 45 bytes per key, and 75 while an index grows; 0 keeps them on the heap
  * @param socketsMax WebSockets at a time; above it 429. As many as the heap has room for, if not
  *     given; above that 503
  * @param streamsMax streams of server-sent events and NDJSON at a time, in the same way
@@ -111,6 +117,8 @@ public record GatewayProperties(
         @DefaultValue("1MB") DataSize fetchBytes,
         @DefaultValue("5s") Duration fetchWait,
         @DefaultValue("4MB") DataSize ringBytes,
+        @Nullable String indexDir,
+        @DefaultValue("2GB") DataSize indexBytesMax,
         @Nullable Integer socketsMax,
         @Nullable Integer streamsMax,
         @DefaultValue("2MB") DataSize socketMessageBytesMax,
@@ -338,8 +346,8 @@ public record GatewayProperties(
                         streamsMax,
                         memory.streams(),
                         files.streams()),
-                memory.tableBytes(),
-                memory.keyBytes(),
+                indexSpace(memory.tableBytes()),
+                indexSpace(memory.keyBytes()),
                 new PullLimits(
                         consumersMax == null ? memory.consumers() : consumersMax,
                         consumerBytesMax == null
@@ -361,5 +369,19 @@ public record GatewayProperties(
 
     private static int millis(Duration duration) {
         return Math.toIntExact(duration.toMillis());
+    }
+
+    private IndexSpace indexSpace(long heapBytes) {
+        long bytesMax = indexBytesMax.toBytes();
+        if (bytesMax < 0) {
+            throw new IllegalArgumentException(
+                    "taffrail.gateway.index-bytes-max "
+                            + bytesMax
+                            + " is negative: 0 keeps indexes on the heap");
+        }
+        Path directory =
+                Path.of(indexDir == null ? System.getProperty("java.io.tmpdir") : indexDir);
+        return new IndexSpace(
+                heapBytes, bytesMax == 0 ? null : IndexFiles.in(directory, bytesMax), bytesMax);
     }
 }

@@ -164,7 +164,7 @@ class RecordsConfiguration {
             TopicDirectory topics,
             GatewayTime time) {
         return new Tables(
-                metadata, fetches, topics::isCompacted, config.tableBytes(), time.clock());
+                metadata, fetches, topics::isCompacted, config.tableSpace(), time.clock());
     }
 
     @Bean

@@ -116,7 +116,7 @@ class TransactionsConfiguration {
                                 topics.configs()
                                         .topicLong(
                                                 IdempotencyTopic.NAME, TopicConfigs.RETENTION_MS),
-                        config.keyBytes());
+                        config.keySpace());
         Gauge.builder("taffrail.idempotency.keys", shards, KeyShards::keyCount)
                 .description("Idempotency keys that this gateway has")
                 .register(meters);

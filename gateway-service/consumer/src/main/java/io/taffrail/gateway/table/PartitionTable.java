@@ -1,5 +1,6 @@
 package io.taffrail.gateway.table;
 
+import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.keys.KeyIndex;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.kernel.runtime.Clock;
@@ -18,7 +19,7 @@ final class PartitionTable {
 
     private final LongPredicate hasRoom;
     private final Clock clock;
-    private KeyIndex index = new KeyIndex();
+    private final KeyIndex index;
 
     private final Object progress = new Object();
     private volatile long position;
@@ -27,7 +28,8 @@ final class PartitionTable {
     /**
      * @param hasRoom takes that much more memory, or less for a negative number, if there is any
      */
-    PartitionTable(LongPredicate hasRoom, Clock clock) {
+    PartitionTable(LongPredicate hasRoom, IndexSpace space, Clock clock) {
+        this.index = new KeyIndex(space);
         this.hasRoom = hasRoom;
         this.clock = clock;
         var _ = hasRoom.test(index.memoryBytes());
@@ -70,20 +72,16 @@ final class PartitionTable {
 
     private boolean grow() {
         long before = index.memoryBytes();
-        if (!hasRoom.test(index.grownBytes())) {
-            return false;
-        }
-        index.grow();
-        return hasRoom.test(-before);
+        return hasRoom.test(index.grownBytes()) && index.grow() && hasRoom.test(-before);
     }
 
     /** The log does not have the position, and is read on from that offset. */
     synchronized void restartAt(long offset) {
         if (offset < position) {
             // What was read is not in the log any more.
-            var next = new KeyIndex();
-            var _ = hasRoom.test(next.memoryBytes() - index.memoryBytes());
-            index = next;
+            long before = index.memoryBytes();
+            index.clear();
+            var _ = hasRoom.test(index.memoryBytes() - before);
             position = offset;
         } else {
             readUpTo(offset);
@@ -98,6 +96,14 @@ final class PartitionTable {
                 progress.notifyAll();
             }
         }
+    }
+
+    /**
+     * Streams that began with this table may still look up keys. On the reading thread, when it
+     * ends.
+     */
+    synchronized void retire() {
+        index.retire();
     }
 
     /** It is read no more: callers that wait get what there is. */

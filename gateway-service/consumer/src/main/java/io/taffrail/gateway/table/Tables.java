@@ -2,6 +2,7 @@ package io.taffrail.gateway.table;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.Isolation;
@@ -52,6 +53,7 @@ public final class Tables implements TableSource, AutoCloseable {
     private final SharedFetches fetches;
     private final Predicate<String> isCompacted;
     private final TableMemory memory;
+    private final IndexSpace space;
     private final Clock clock;
     private final long waitMs;
     private final TopicTable.Room room = new SharedRoom();
@@ -70,7 +72,16 @@ public final class Tables implements TableSource, AutoCloseable {
             Predicate<String> isCompacted,
             long bytesMax,
             Clock clock) {
-        this(metadata, fetches, isCompacted, bytesMax, clock, WAIT_MS);
+        this(metadata, fetches, isCompacted, IndexSpace.onHeap(bytesMax), clock);
+    }
+
+    public Tables(
+            ClusterMetadata metadata,
+            SharedFetches fetches,
+            Predicate<String> isCompacted,
+            IndexSpace space,
+            Clock clock) {
+        this(metadata, fetches, isCompacted, space, clock, WAIT_MS);
     }
 
     /**
@@ -80,13 +91,14 @@ public final class Tables implements TableSource, AutoCloseable {
             ClusterMetadata metadata,
             SharedFetches fetches,
             Predicate<String> isCompacted,
-            long bytesMax,
+            IndexSpace space,
             Clock clock,
             long waitMs) {
+        this.space = space;
         this.metadata = metadata;
         this.fetches = fetches;
         this.isCompacted = isCompacted;
-        this.memory = new TableMemory(bytesMax);
+        this.memory = new TableMemory(space.bytesMax());
         this.clock = clock;
         this.waitMs = waitMs;
     }
@@ -256,7 +268,11 @@ public final class Tables implements TableSource, AutoCloseable {
                         new TableFeed(table, subscription),
                         clock::nanoTime);
         table.begin(runner::stop);
-        runner.start().whenComplete((_, _) -> end(table));
+        runner.start()
+                .whenComplete((_, _) -> {
+                    end(table);
+                    table.retire();
+                });
     }
 
     private static void end(TopicTable table) {
@@ -331,8 +347,13 @@ public final class Tables implements TableSource, AutoCloseable {
         public String bound() {
             return "the tables of this gateway may take "
                     + memory.bytesMax()
-                    + " bytes, a share of its heap, of which each key takes about 40: give it more"
-                    + " memory (TAFFRAIL_HEAP)";
+                    + " bytes, about 40 for each key: "
+                    + space.remedy();
+        }
+
+        @Override
+        public IndexSpace space() {
+            return space;
         }
     }
 

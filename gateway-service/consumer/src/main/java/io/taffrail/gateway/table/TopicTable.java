@@ -1,5 +1,6 @@
 package io.taffrail.gateway.table;
 
+import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.FetchedChunk;
@@ -58,6 +59,8 @@ final class TopicTable {
 
         void giveBack(long bytes);
 
+        IndexSpace space();
+
         /** The bound and what raises it, in words. */
         String bound();
     }
@@ -97,7 +100,7 @@ final class TopicTable {
         return known != null
                 ? known
                 : partitions.computeIfAbsent(
-                        partition, _ -> new PartitionTable(this::hasRoom, clock));
+                        partition, _ -> new PartitionTable(this::hasRoom, room.space(), clock));
     }
 
     void take(FetchedChunk chunk) {
@@ -149,6 +152,11 @@ final class TopicTable {
         }
         stop.run();
         partitions.values().forEach(PartitionTable::end);
+    }
+
+    /** Nothing fills it any more. */
+    void retire() {
+        partitions.values().forEach(PartitionTable::retire);
     }
 
     /** Whether it has ended, and may be made again. */

@@ -3,6 +3,7 @@ package io.taffrail.gateway.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.MemoryCluster;
@@ -103,7 +104,14 @@ class TablesTest {
         cluster.addTopic("prices", 1);
         write(FIRST, "a", "1");
         cluster.holdFetches();
-        tables = new Tables(cluster, fetches, _ -> true, ENOUGH_BYTES, Clock.system(), 500);
+        tables =
+                new Tables(
+                        cluster,
+                        fetches,
+                        _ -> true,
+                        IndexSpace.onHeap(ENOUGH_BYTES),
+                        Clock.system(),
+                        500);
         assertThat(refusal("prices")).contains("0 of 1 offsets", "try again");
         cluster.releaseFetches();
     }

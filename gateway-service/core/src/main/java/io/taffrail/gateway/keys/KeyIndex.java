@@ -1,12 +1,14 @@
 package io.taffrail.gateway.keys;
 
 import io.taffrail.protocol.records.KeyHash;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 
 /**
- * The offset of each key's latest record, by the key's hash. A slot of the array has three numbers:
- * the two halves of the hash, and the offset plus one, which is 0 in an empty slot. A key is in the
- * first free slot from the place on that its hash gives. Pure; grows only when it is told to, so
- * that its owner can count the memory.
+ * The offset of each key's latest record, by the key's hash. A slot has three numbers: the two
+ * halves of the hash, and the offset plus one, which is 0 in an empty slot. A key is in the first
+ * free slot from the place on that its hash gives. Pure; grows only when it is told to, so that its
+ * owner can count the memory.
  */
 public final class KeyIndex {
 
@@ -17,9 +19,21 @@ public final class KeyIndex {
     private static final int SLOTS_MAX = Integer.MAX_VALUE / SLOT - 8;
     private static final double FILLED_MAX = 0.8;
 
-    private long[] slots = new long[SLOT * SLOTS_FIRST];
+    private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
+
+    private final IndexSpace space;
+    private MemorySegment slots = firstSlots();
+    private Runnable free = () -> {};
     private int slotCount = SLOTS_FIRST;
     private int size;
+
+    public KeyIndex(IndexSpace space) {
+        this.space = space;
+    }
+
+    private static MemorySegment firstSlots() {
+        return MemorySegment.ofArray(new long[SLOT * SLOTS_FIRST]);
+    }
 
     /** How many keys it has. */
     public int size() {
@@ -48,37 +62,82 @@ public final class KeyIndex {
         return (int) Math.min(SLOTS_MAX, slotCount + (slotCount >> 1));
     }
 
-    public void grow() {
-        long[] before = slots;
+    /** Returns false, and stays as it is, when there is no room. */
+    public boolean grow() {
+        IndexSpace.Block block = slotCount == SLOTS_MAX ? null : space.allocate(grownBytes());
+        if (block == null) {
+            return false;
+        }
+        MemorySegment before = slots;
+        int length = length();
         slotCount = grownSlots();
-        slots = new long[SLOT * slotCount];
-        for (int at = 0; at < before.length; at += SLOT) {
-            if (before[at + 2] != 0) {
-                int free = find(before[at], before[at + 1]);
-                System.arraycopy(before, at, slots, free, SLOT);
+        slots = block.memory();
+        for (int at = 0; at < length; at += SLOT) {
+            if (before.getAtIndex(LONG, at + 2) != 0) {
+                copy(
+                        before,
+                        at,
+                        find(before.getAtIndex(LONG, at), before.getAtIndex(LONG, at + 1)));
             }
+        }
+        free.run();
+        free = block.free();
+        return true;
+    }
+
+    /** Removes all keys and frees their memory. */
+    public void clear() {
+        slots = firstSlots();
+        slotCount = SLOTS_FIRST;
+        size = 0;
+        free.run();
+        free = () -> {};
+    }
+
+    /**
+     * Stops counting its memory, but stays readable until it is unreachable. It must not grow
+     * afterwards.
+     */
+    public void retire() {
+        if (!slots.isMapped()) {
+            free.run();
+            free = () -> {};
+        }
+    }
+
+    private int length() {
+        return SLOT * slotCount;
+    }
+
+    private long slot(int index) {
+        return slots.getAtIndex(LONG, index);
+    }
+
+    private void copy(MemorySegment source, int from, int to) {
+        for (int i = 0; i < SLOT; i++) {
+            slots.setAtIndex(LONG, to + i, source.getAtIndex(LONG, from + i));
         }
     }
 
     public long get(KeyHash key) {
-        return slots[find(key.high(), key.low()) + 2] - 1;
+        return slot(find(key.high(), key.low()) + 2) - 1;
     }
 
     /** Replaces the key's offset. Only while it is not full. */
     public void put(KeyHash key, long offset) {
         int at = find(key.high(), key.low());
-        if (slots[at + 2] == 0) {
-            slots[at] = key.high();
-            slots[at + 1] = key.low();
+        if (slot(at + 2) == 0) {
+            slots.setAtIndex(LONG, at, key.high());
+            slots.setAtIndex(LONG, at + 1, key.low());
             size++;
         }
-        slots[at + 2] = offset + 1;
+        slots.setAtIndex(LONG, at + 2, offset + 1);
     }
 
     /** Closes the gap, so that no search ends early. */
     public void remove(KeyHash key) {
         int at = find(key.high(), key.low());
-        if (slots[at + 2] != 0) {
+        if (slot(at + 2) != 0) {
             removeAt(at);
         }
     }
@@ -86,9 +145,9 @@ public final class KeyIndex {
     /** Removes all keys whose offset is before that one. */
     public void removeBefore(long offset) {
         int at = 0;
-        while (at < slots.length) {
+        while (at < length()) {
             // What is moved into the gap is looked at next.
-            if (slots[at + 2] != 0 && slots[at + 2] - 1 < offset) {
+            if (slot(at + 2) != 0 && slot(at + 2) - 1 < offset) {
                 removeAt(at);
             } else {
                 at += SLOT;
@@ -99,22 +158,22 @@ public final class KeyIndex {
     private void removeAt(int removed) {
         int gap = removed;
         size--;
-        for (int at = after(gap); slots[at + 2] != 0; at = after(at)) {
-            int home = home(slots[at]);
+        for (int at = after(gap); slot(at + 2) != 0; at = after(at)) {
+            int home = home(slot(at));
             boolean isHomeBehindGap =
                     gap <= at ? gap < home && home <= at : gap < home || home <= at;
             if (!isHomeBehindGap) {
-                System.arraycopy(slots, at, slots, gap, SLOT);
+                copy(slots, at, gap);
                 gap = at;
             }
         }
-        slots[gap + 2] = 0;
+        slots.setAtIndex(LONG, gap + 2, 0);
     }
 
     /** Where the key is, or the free slot where it belongs. */
     private int find(long high, long low) {
         int at = home(high);
-        while (slots[at + 2] != 0 && (slots[at] != high || slots[at + 1] != low)) {
+        while (slot(at + 2) != 0 && (slot(at) != high || slot(at + 1) != low)) {
             at = after(at);
         }
         return at;
@@ -126,6 +185,6 @@ public final class KeyIndex {
 
     private int after(int at) {
         int next = at + SLOT;
-        return next == slots.length ? 0 : next;
+        return next == length() ? 0 : next;
     }
 }

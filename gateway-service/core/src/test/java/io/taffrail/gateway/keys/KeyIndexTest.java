@@ -4,12 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.protocol.records.KeyHash;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class KeyIndexTest {
+
+    @TempDir Path directory;
+
+    @Test
+    void anIndexInAFileLeavesNothingInItsDirectory() throws Exception {
+        var index = new KeyIndex(new IndexSpace(0, IndexFiles.in(directory, 1 << 30), 1 << 30));
+
+        assertThat(index.grow()).isTrue();
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void withoutAWritableDirectoryTheHeapIsTheLimit() throws Exception {
+        Path file = Files.createFile(directory.resolve("file"));
+
+        assertThat(new IndexSpace(100, IndexFiles.in(file, 1_000), 1_000).bytesMax())
+                .isEqualTo(100);
+    }
 
     private static final int STEPS = 200_000;
 
@@ -18,7 +39,7 @@ class KeyIndexTest {
     void itAnswersAsAMapDoes() {
         long seed = Long.getLong("seed", new Random().nextLong());
         var random = new Random(seed);
-        var index = new KeyIndex();
+        var index = new KeyIndex(new IndexSpace(2_000, IndexFiles.in(directory, 1 << 30), 1 << 30));
         Map<KeyHash, Long> expected = new HashMap<>();
         for (int step = 0; step < STEPS; step++) {
             KeyHash key = key(random);

@@ -1,18 +1,24 @@
 package io.taffrail.gateway.idempotency;
 
+import io.taffrail.gateway.keys.IndexSpace;
+
 /** Counts the keys of all tables, and their memory. Written on the loop; any thread may read. */
 final class KeyMemory {
 
-    private final long bytesMax;
+    private final IndexSpace space;
     private volatile long takenBytes;
     private volatile long keyCount;
 
-    KeyMemory(long bytesMax) {
-        this.bytesMax = bytesMax;
+    KeyMemory(IndexSpace space) {
+        this.space = space;
+    }
+
+    IndexSpace space() {
+        return space;
     }
 
     long bytesMax() {
-        return bytesMax;
+        return space.bytesMax();
     }
 
     long takenBytes() {
@@ -20,7 +26,7 @@ final class KeyMemory {
     }
 
     boolean has(long bytes) {
-        return takenBytes + bytes <= bytesMax;
+        return takenBytes + bytes <= bytesMax();
     }
 
     long keyCount() {

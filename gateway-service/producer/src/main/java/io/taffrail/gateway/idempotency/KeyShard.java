@@ -46,6 +46,11 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
     private final Map<KeyHash, Write> underWay = new HashMap<>();
     private final GroupCommit<Write> commits;
 
+    /** Whether the log has keys that did not fit, so that no key is known to be unused. */
+    private boolean isIncomplete;
+
+    private boolean isClosed;
+
     /** A request whose records are being written. */
     static final class Write extends WaitingWrite {
         private final KeyHash key;
@@ -88,6 +93,12 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
     }
 
     void submit(KeyedWrite keyed, CompletableFuture<Answer<KeyedOutcome>> answer) {
+        if (isClosed) {
+            answer.complete(
+                    Answer.refused(
+                            Rejection.NOT_COORDINATOR, "the idempotency key has moved: retry"));
+            return;
+        }
         Write other = underWay.get(keyed.key());
         if (other != null) {
             answer.complete(
@@ -100,6 +111,8 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
         long offset = table.offset(keyed.key());
         if (offset != KeyIndex.NONE) {
             repeat(keyed, offset, answer);
+        } else if (isIncomplete) {
+            answer.complete(Answer.refused(Refusals.full(memory)));
         } else if (keyed.content().length == 0) {
             commits.add(write(keyed, new AtomicWrite(List.of(), Map.of()), answer));
         } else if (table.reserve(underWay.size() + 1)) {
@@ -111,7 +124,7 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
 
     private void makeRoomFor(KeyedWrite keyed, CompletableFuture<Answer<KeyedOutcome>> answer) {
         log.firstSince(
-                ports.clock().nowMs() - ALWAYS_KEPT_MS,
+                keptSinceMs(),
                 kept -> {
                     table.forgetOldest(kept);
                     if (table.reserve(underWay.size() + 1)) {
@@ -188,8 +201,18 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
         return keptMs < 0 ? 0 : Math.max(0, ports.clock().nowMs() - keptMs);
     }
 
-    /** The partition belongs to another gateway now. */
+    /** Only a gateway without index files forgets keys before their time. */
+    private long keptSinceMs() {
+        return memory.space().hasFiles() ? sinceMs() : ports.clock().nowMs() - ALWAYS_KEPT_MS;
+    }
+
+    boolean isIncomplete() {
+        return isIncomplete;
+    }
+
+    /** The partition belongs to another gateway now, or is loaded again. */
     void close() {
+        isClosed = true;
         commits.close();
         log.close();
         table.close();
@@ -198,23 +221,33 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
     @Override
     public void begun(Runnable ready) {
         log.firstSince(
-                ports.clock().nowMs() - ALWAYS_KEPT_MS,
-                kept ->
-                        log.readOn(
-                                sinceMs(),
-                                (key, offset) -> {
-                                    if (!table.hasRoom()) {
-                                        table.forgetOldest(kept);
-                                    }
-                                    table.put(key, offset);
-                                },
-                                ready));
+                keptSinceMs(),
+                kept -> log.readOn(sinceMs(), (key, offset) -> load(key, offset, kept), ready));
+    }
+
+    private void load(KeyHash key, long offset, long keptFrom) {
+        boolean hasRoom =
+                table.offset(key) != KeyIndex.NONE
+                        || (!isIncomplete && table.reserve(underWay.size() + 1));
+        if (!hasRoom && !isIncomplete) {
+            table.forgetOldest(keptFrom);
+            hasRoom = table.reserve(underWay.size() + 1);
+        }
+        if (hasRoom) {
+            table.put(key, offset);
+        } else {
+            isIncomplete = true;
+        }
     }
 
     /** What was committed meanwhile, here or by another gateway, is not written again. */
     @Override
     public boolean isNeeded(Write write) {
         long offset = table.offset(write.key);
+        if (offset == KeyIndex.NONE && isIncomplete) {
+            refused(write, Refusals.full(memory));
+            return false;
+        }
         if (offset == KeyIndex.NONE) {
             if (write.isLookup) {
                 write.answer.complete(Answer.refused(Refusals.unused()));
@@ -262,8 +295,10 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
 
     @Override
     public void committed(List<Write> group, List<Places> places, @Nullable PartitionRecords last) {
-        Objects.requireNonNull(last)
-                .forEach((write, _, offset, _) -> table.put(group.get(write).key, offset));
+        if (!isClosed) {
+            Objects.requireNonNull(last)
+                    .forEach((write, _, offset, _) -> table.put(group.get(write).key, offset));
+        }
         for (int i = 0; i < group.size(); i++) {
             Write write = group.get(i);
             underWay.remove(write.key);

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.idempotency;
 
+import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
@@ -36,19 +37,19 @@ public final class KeyShards {
     /**
      * @param nodeId of this gateway
      * @param retentionMs how long a key is kept
-     * @param bytesMax the memory for the keys of all partitions
+     * @param space for the keys of all partitions
      */
     public KeyShards(
             TransactionPorts ports,
             PartitionReader reader,
             int nodeId,
             LongSupplier retentionMs,
-            long bytesMax) {
+            IndexSpace space) {
         this.ports = ports;
         this.reader = reader;
         this.nodeId = nodeId;
         this.retentionMs = retentionMs;
-        this.memory = new KeyMemory(bytesMax);
+        this.memory = new KeyMemory(space);
         ports.loop().schedule(EXPIRY_MS, this::expire);
     }
 
@@ -121,6 +122,14 @@ public final class KeyShards {
 
     private void expire() {
         shards.values().forEach(KeyShard::expire);
+        // Keys have expired since, so all of them may fit now.
+        shards.replaceAll((partition, shard) -> {
+            if (!shard.isIncomplete()) {
+                return shard;
+            }
+            shard.close();
+            return open(partition);
+        });
         ports.loop().schedule(EXPIRY_MS, this::expire);
     }
 

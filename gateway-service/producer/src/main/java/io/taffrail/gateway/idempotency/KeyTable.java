@@ -10,12 +10,13 @@ import io.taffrail.protocol.records.KeyHash;
 final class KeyTable {
 
     private final KeyMemory memory;
-    private final KeyIndex index = new KeyIndex();
+    private final KeyIndex index;
     private long oldest = Long.MAX_VALUE;
     private long newest = -1;
 
     KeyTable(KeyMemory memory) {
         this.memory = memory;
+        this.index = new KeyIndex(memory.space());
         memory.add(index.memoryBytes(), 0);
     }
 
@@ -24,32 +25,23 @@ final class KeyTable {
         return index.get(key);
     }
 
-    /** Whether the bound leaves room for another key. */
-    boolean hasRoom() {
-        return !index.isFull() || memory.has(index.grownBytes());
-    }
-
     /** Makes room for that many more keys, if the limit allows it. */
     boolean reserve(int keys) {
         while (!index.hasRoomFor(keys)) {
-            if (!memory.has(index.grownBytes())) {
+            long bytes = index.memoryBytes();
+            if (!memory.has(index.grownBytes()) || !index.grow()) {
                 return false;
             }
-            change(index::grow);
+            memory.add(index.memoryBytes() - bytes, 0);
         }
         return true;
     }
 
-    /** What is committed counts, also above the bound. */
+    /** Into room that was reserved. */
     void put(KeyHash key, long offset) {
         oldest = Math.min(oldest, offset);
         newest = Math.max(newest, offset);
-        change(() -> {
-            if (index.isFull()) {
-                index.grow();
-            }
-            index.put(key, offset);
-        });
+        change(() -> index.put(key, offset));
     }
 
     void remove(KeyHash key) {
@@ -80,5 +72,6 @@ final class KeyTable {
     /** Gives its memory back. */
     void close() {
         memory.add(-index.memoryBytes(), -index.size());
+        index.clear();
     }
 }

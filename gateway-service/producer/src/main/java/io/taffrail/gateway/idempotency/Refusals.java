@@ -30,11 +30,13 @@ final class Refusals {
     static Rejected full(KeyMemory memory) {
         return new Rejected(
                 Rejection.THROTTLING_QUOTA_EXCEEDED,
-                "the idempotency keys of the last hour take "
+                "no room for another Idempotency-Key: the keys of this gateway take "
                         + memory.takenBytes()
-                        + " bytes of this gateway, and may take "
+                        + " of at most "
                         + memory.bytesMax()
-                        + ": give it a larger heap, or add gateways");
+                        + " bytes; "
+                        + memory.space().remedy()
+                        + ", or add gateways");
     }
 
     static Rejected undecided(Rejected last) {

@@ -1,6 +1,7 @@
 package io.taffrail.gateway.idempotency;
 
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
+import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.KeyedWrites;
@@ -47,6 +48,8 @@ final class Gateways implements AutoCloseable {
     final FaultyTransactions network;
     long retentionMs = 24 * 3_600_000;
     long keyBytesMax = 1 << 20;
+    IndexSpace.Store files;
+    long fileBytesMax;
 
     private final Random random;
     private final VirtualTime.SteppedLoop wires = time.new SteppedLoop();
@@ -77,7 +80,13 @@ final class Gateways implements AutoCloseable {
                             _ -> 1_000_000,
                             _ -> false,
                             _ -> {});
-            shards = new KeyShards(ports, cluster, id, () -> retentionMs, keyBytesMax);
+            shards =
+                    new KeyShards(
+                            ports,
+                            cluster,
+                            id,
+                            () -> retentionMs,
+                            new IndexSpace(keyBytesMax, files, fileBytesMax));
             writes = new IdempotentWrites(ports, this, cluster, shards, passedOn(), id);
             cluster.listen(image -> wires.schedule(random.nextInt(100), () -> learn(image)));
         }

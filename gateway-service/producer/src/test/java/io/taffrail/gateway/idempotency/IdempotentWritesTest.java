@@ -7,12 +7,14 @@ import static io.taffrail.gateway.idempotency.Gateways.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
+import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.MemoryTransactions.Committed;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
+import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -227,6 +229,55 @@ class IdempotentWritesTest {
             assertThat(written(write(one, "new" + i, "x")).isRepeated()).isFalse();
         }
         assertThat(written(write(one, "new0", "x")).isRepeated()).isTrue();
+    }
+
+    @Test
+    void withFilesNoKeyIsForgottenEarlyAndAFullDiskIsAnError() {
+        boolean[] isFull = {false};
+        gateways.keyBytesMax = 0;
+        gateways.fileBytesMax = 1 << 20;
+        gateways.files =
+                bytes ->
+                        isFull[0]
+                                ? null
+                                : new IndexSpace.Block(
+                                        MemorySegment.ofArray(new long[(int) bytes / 8]), () -> {});
+        Gateways.Gateway one = gateways.start(FIRST);
+        for (int i = 0; i < 300; i++) {
+            written(write(one, "k" + i, "x"));
+        }
+        isFull[0] = true;
+        long later = gateways.time.nowMs() + 3_700_000;
+        gateways.time.runUntil(() -> gateways.time.nowMs() >= later);
+        Answer<Written> last = null;
+        for (int i = 0; i < 600; i++) {
+            last = write(one, "new" + i, "x");
+        }
+
+        assertThat(refusal(last).message()).contains("free disk space");
+        for (int i = 0; i < 300; i++) {
+            assertThat(written(write(one, "k" + i, "x")).isRepeated()).isTrue();
+        }
+    }
+
+    @Test
+    void keysThatDoNotFitAfterARestartAreNotWrittenAgain() {
+        Gateways.Gateway one = gateways.start(FIRST);
+        for (int i = 0; i < 400; i++) {
+            written(write(one, "k" + i, "x"));
+        }
+        gateways.kill(FIRST);
+        gateways.keyBytesMax = IdempotencyTopic.PARTITIONS * 16 * 3 * 8;
+        Gateways.Gateway small = gateways.start(FIRST);
+
+        List<Answer<Written>> retries = new ArrayList<>();
+        for (int i = 0; i < 400; i++) {
+            retries.add(write(small, "k" + i, "x"));
+        }
+
+        assertThat(refusal(retries.getLast()).message()).contains("no room");
+        assertThat(gateways.transactions.committed(ORDERS)).hasSize(400);
+        assertThat(small.shards.keyBytes()).isLessThanOrEqualTo(gateways.keyBytesMax);
     }
 
     @Test

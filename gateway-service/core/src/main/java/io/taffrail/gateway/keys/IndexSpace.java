@@ -1,0 +1,67 @@
+package io.taffrail.gateway.keys;
+
+import java.lang.foreign.MemorySegment;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where key indexes are stored: on the heap up to a share of it, and beyond that in files. Any
+ * thread.
+ */
+public final class IndexSpace {
+
+    private final long heapBytesMax;
+    private final @Nullable Store files;
+    private final long fileBytesMax;
+    private final AtomicLong heapBytes = new AtomicLong();
+
+    /** Zeroed memory, and what frees it. */
+    public record Block(MemorySegment memory, Runnable free) {}
+
+    /** Memory outside the heap. A block is also freed once its memory is unreachable. */
+    @FunctionalInterface
+    public interface Store {
+        /** Null when the disk is full or fails. */
+        @Nullable Block allocate(long bytes);
+    }
+
+    /**
+     * @param files null without a writable directory
+     */
+    public IndexSpace(long heapBytesMax, @Nullable Store files, long fileBytesMax) {
+        this.heapBytesMax = heapBytesMax;
+        this.files = fileBytesMax == 0 ? null : files;
+        this.fileBytesMax = fileBytesMax;
+    }
+
+    public static IndexSpace onHeap(long bytesMax) {
+        return new IndexSpace(bytesMax, null, 0);
+    }
+
+    /** The limit for all indexes together, which their owner enforces. */
+    public long bytesMax() {
+        return files == null ? heapBytesMax : Math.max(heapBytesMax, fileBytesMax);
+    }
+
+    public boolean hasFiles() {
+        return files != null;
+    }
+
+    /** What raises the limit, for error messages. */
+    public String remedy() {
+        return files == null
+                ? "give the gateway a larger heap (TAFFRAIL_HEAP) or a writable taffrail.gateway.index-dir"
+                : "raise taffrail.gateway.index-bytes-max, or free disk space in taffrail.gateway.index-dir";
+    }
+
+    /** Null when there is no room. */
+    @Nullable Block allocate(long bytes) {
+        if (heapBytes.addAndGet(bytes) > heapBytesMax && files != null) {
+            heapBytes.addAndGet(-bytes);
+            return files.allocate(bytes);
+        }
+        return new Block(
+                MemorySegment.ofArray(new long[Math.toIntExact(bytes / Long.BYTES)]),
+                () -> heapBytes.addAndGet(-bytes));
+    }
+}
