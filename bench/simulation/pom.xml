@@ -18,5 +18,6 @@
     <dependency><groupId>io.taffrail</groupId><artifactId>broker-service</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>controller-service</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-coordinator</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-producer</artifactId></dependency>
   </dependencies>
 </project>

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param from the address of the process
  */
-record SimCalls(SimWorld world, int from, SimProcess process) {
+public record SimCalls(SimWorld world, int from, SimProcess process) {
 
     private static final long MS = 1_000_000;
 
@@ -22,7 +22,7 @@ record SimCalls(SimWorld world, int from, SimProcess process) {
      * @param receiver null when nothing runs at that address
      * @param request runs in the receiver, and is given where to answer
      */
-    <T> CompletableFuture<Answer<T>> ask(
+    public <T> CompletableFuture<Answer<T>> ask(
             int to,
             @Nullable SimProcess receiver,
             long timeoutMs,

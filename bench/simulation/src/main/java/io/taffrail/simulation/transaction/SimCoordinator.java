@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** A gateway with its coordinators, in one life after another. */
-final class SimCoordinator {
+public final class SimCoordinator {
 
     private static final int MAILBOX_LIMIT = 10_000;
 
@@ -35,7 +35,7 @@ final class SimCoordinator {
     private Life life;
 
     /** One process, and what runs in it. */
-    record Life(
+    public record Life(
             SimProcess process,
             SimLink link,
             GroupCoordinator groups,
@@ -43,7 +43,7 @@ final class SimCoordinator {
             TransactionalCommits commits,
             NewProducerIds ids) {}
 
-    SimCoordinator(
+    public SimCoordinator(
             SimWorld world, SimCoordinators all, int id, LongSupplier producerIds, Random random) {
         this.world = world;
         this.all = all;
@@ -103,16 +103,16 @@ final class SimCoordinator {
         begun.transactions().follow(image);
     }
 
-    int id() {
+    public int id() {
         return id;
     }
 
-    Life life() {
+    public Life life() {
         return life;
     }
 
     /** The process dies, and another one starts with nothing. */
-    void crash() {
+    public void crash() {
         SimProcess dying = life.process();
         dying.kill();
         // Its machine closes the connections.

@@ -20,22 +20,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The gateways, as others find them by what they know of the cluster. */
-final class SimCoordinators {
+public final class SimCoordinators {
 
-    static final int FIRST_ID = 1000;
+    public static final int FIRST_ID = 1000;
     private static final long ANSWER_MS = 1_000;
 
     private final List<SimCoordinator> all = new ArrayList<>();
 
-    void add(SimCoordinator gateway) {
+    public void add(SimCoordinator gateway) {
         all.add(gateway);
     }
 
-    List<SimCoordinator> all() {
+    public List<SimCoordinator> all() {
         return all;
     }
 
-    @Nullable SimCoordinator find(int id) {
+    public @Nullable SimCoordinator find(int id) {
         int index = id - FIRST_ID;
         return index < 0 || index >= all.size() ? null : all.get(index);
     }
@@ -88,7 +88,7 @@ final class SimCoordinators {
      * @param shard whose coordinator is asked; null when it is not known
      * @param request runs in the gateway
      */
-    <T> CompletableFuture<Answer<T>> ask(
+    public <T> CompletableFuture<Answer<T>> ask(
             SimCalls calls,
             @Nullable PartitionImage shard,
             BiConsumer<SimCoordinator.Life, Consumer<Answer<T>>> request) {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * The leaders of partitions, as one process reaches them over the simulated network: it does what
  * the brokers' handlers do, without their wire.
  */
-final class SimLeaders implements PartitionWriter, PartitionReader {
+public final class SimLeaders implements PartitionWriter, PartitionReader {
 
     private static final long ANSWER_MS = 1_000;
 
@@ -43,7 +43,7 @@ final class SimLeaders implements PartitionWriter, PartitionReader {
     private final SimCalls calls;
     private final Supplier<MetadataImage> image;
 
-    SimLeaders(SimWorld world, SimCalls calls, Supplier<MetadataImage> image) {
+    public SimLeaders(SimWorld world, SimCalls calls, Supplier<MetadataImage> image) {
         this.world = world;
         this.calls = calls;
         this.image = image;
@@ -62,7 +62,7 @@ final class SimLeaders implements PartitionWriter, PartitionReader {
     /**
      * @param transaction made in the broker that takes the batch; null for none
      */
-    CompletableFuture<Answer<Produced>> append(
+    public CompletableFuture<Answer<Produced>> append(
             TopicPartition partition,
             ByteBuffer batch,
             AppendOrigin origin,
@@ -84,7 +84,7 @@ final class SimLeaders implements PartitionWriter, PartitionReader {
 
     /** Makes the transaction of a batch on the broker that it has come to. */
     @FunctionalInterface
-    interface Transactions {
+    public interface Transactions {
         ProducerTransaction on(BrokerLife broker);
     }
 
@@ -152,11 +152,12 @@ final class SimLeaders implements PartitionWriter, PartitionReader {
                 : Answer.refused(Rejection.OFFSET_NOT_AVAILABLE, "the leader is new");
     }
 
-    private interface Question<T> {
+    /** What is read from a leader. */
+public interface Question<T> {
         Answer<T> of(PartitionView view);
     }
 
-    private static <T> Answer<T> standing(Partition found, int known, Question<T> question) {
+    public static <T> Answer<T> standing(Partition found, int known, Question<T> question) {
         PartitionView view = found.view();
         if (view == null) {
             return Answer.refused(Rejection.NOT_LEADER_OR_FOLLOWER, "it is not open");
@@ -172,16 +173,17 @@ final class SimLeaders implements PartitionWriter, PartitionReader {
         return question.of(view);
     }
 
-    private int epochOf(TopicPartition partition) {
+    public int epochOf(TopicPartition partition) {
         PartitionImage known = image.get().partition(partition.topic(), partition.partition());
         return known == null ? -1 : known.leaderEpoch();
     }
 
-    private interface Request<T> {
+    /** What a broker does with a request for one of its partitions. */
+public interface Request<T> {
         void run(BrokerLife broker, Partition partition, Consumer<Answer<T>> answer);
     }
 
-    private <T> CompletableFuture<Answer<T>> toLeader(
+    public <T> CompletableFuture<Answer<T>> toLeader(
             TopicPartition partition, Request<T> request) {
         PartitionImage known = image.get().partition(partition.topic(), partition.partition());
         if (known == null || !known.hasLeader()) {

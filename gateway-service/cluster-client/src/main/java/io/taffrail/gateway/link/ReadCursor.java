@@ -83,11 +83,7 @@ public final class ReadCursor {
         if (position > from) {
             return new Read.Records(partition, fetched, from, position);
         }
-        // A broker reports no high watermark while it opens the log, or has just been elected.
-        boolean isAtEnd =
-                fetched.highWatermark() >= 0 && from >= knownEndOffset && !bytes.hasRemaining();
-        return isAtEnd
-                ? new Read.CaughtUp()
+        return isAtEnd(fetched) ? new Read.CaughtUp()
                 : new Read.NotAvailable(
                         new Rejected(
                                 Rejection.OFFSET_NOT_AVAILABLE,
@@ -97,4 +93,6 @@ public final class ReadCursor {
                                         + from
                                         + " yet: retry"));
     }
-}
+
+/** A broker reports no high watermark while it opens the log, or has just been elected. */
+private boolean isAtEnd(Fetched fetched) { return fetched.highWatermark() >= 0 && position >= knownEndOffset && !fetched.batches().hasRemaining(); } }
