@@ -20,6 +20,7 @@ final class FollowerProgress {
     private long fetchedMs;
     private long leaderEndWhenFetched = UNKNOWN;
     private boolean isAway;
+    private boolean wasRemovedWhileActive;
 
     /**
      * @param caughtUpMs when it is taken to have been in step: now for a member of the ISR, which
@@ -65,6 +66,7 @@ final class FollowerProgress {
             caughtUpMs = Math.max(caughtUpMs, fetchedMs);
         }
         isAway = false;
+        wasRemovedWhileActive = false;
         nodeEpoch = ofNodeEpoch;
         durableEndOffset = fetchOffset;
         durableStartOffset = Math.max(0, startOffset);
@@ -88,6 +90,18 @@ final class FollowerProgress {
         isAway = true;
         caughtUpMs = LONG_AGO_MS;
         leaderEndWhenFetched = UNKNOWN;
+    }
+
+    /**
+     * It may have reported its log as unavailable. The second time without a fetch, its last
+     * position stops counting: on an idle partition it would join and leave the ISR without end.
+     * Once may be a short fencing, after which a waiting fetch is not repeated.
+     */
+    void onRemovedWhileActive() {
+        if (wasRemovedWhileActive) {
+            durableEndOffset = UNKNOWN;
+        }
+        wasRemovedWhileActive = true;
     }
 
     /** Since when it has not had everything; 0 when it has, -1 when that is not known. */

@@ -197,6 +197,9 @@ public final class LeaderState {
         followers.forEach((id, follower) -> {
             if (before.contains(id) && !isr.decided().contains(id)) {
                 follower.onAway();
+                if (isActive.test(id)) {
+                    follower.onRemovedWhileActive();
+                }
             }
         });
         return advance(nowMs);

@@ -83,6 +83,22 @@ class LeaderStateTest {
     }
 
     @Test
+    void aReplicaThatLeavesTheIsrTwiceMustFetchBeforeItJoinsAgain() {
+        PartitionImage image = image(BOTH, BOTH);
+        var state = leader(BOTH, BOTH, 1);
+        state.onLocalDurable(10, nowMs);
+        fetch(state, FOLLOWER, 10);
+        for (List<Integer> isr : List.of(ALONE, BOTH, ALONE)) {
+            image = image.withIsr(isr, List.of());
+            state.onChanged(image, nowMs);
+        }
+
+        assertThat(state.propose(NODE_EPOCH, nowMs)).isNull();
+        fetch(state, FOLLOWER, 10);
+        assertThat(state.propose(NODE_EPOCH, nowMs).members()).containsKey(FOLLOWER);
+    }
+
+    @Test
     void nobodyWaitsForAReplicaThatHadEverythingWhenItWasTakenOutOfTheIsr() {
         PartitionImage both = image(BOTH, BOTH);
         var state = leader(BOTH, BOTH, 1);
