@@ -1,29 +1,62 @@
 package io.taffrail.simulation.gateway;
 
-import io.taffrail.broker.storage.read.ReadResult.LogSlice;
-import java.io.IOException;
-import io.taffrail.protocol.records.CorruptBatchException;
-import java.nio.ByteBuffer;
-import java.util.Objects;
-import io.taffrail.protocol.records.BatchReader;
-import io.taffrail.protocol.records.BatchHeader;
-import java.util.HashMap;
 import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
+import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.BatchReader;
+import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.TransactionMarker;
-import java.util.Map;
 import io.taffrail.simulation.cluster.Violation;
 import io.taffrail.simulation.gateway.WriteLedger.Place;
-/** The committed records of a log, by its markers alone: without the index of aborts or the read cursor. */
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The committed records of a log, by its markers alone: without the index of aborts or the read
+ * cursor.
+ */
 final class CommittedLog {
 
-private CommittedLog() {}
+    private CommittedLog() {}
 
-static Map<Place, Long> of(int partition, LogView log) { Map<Place, Long> committed = new HashMap<>(); Map<Long, Map<Place, Long>> open = new HashMap<>(); var header = new BatchHeader();
-try (var reader = new BatchReader(1 << 20, 1 << 20)) { for (long offset = 0; offset < log.endOffset(); offset = header.nextOffset()) {
-if (!(log.read(offset, 1, log.endOffset(), true) instanceof LogSlice slice) || slice.file() == null) { throw new Violation("partition %d has nothing at offset %d", partition, offset); }
-ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes()); slice.file().read(bytes, slice.position()); header.wrap(bytes.flip(), 0);
-if (header.isControl()) { Map<Place, Long> ended = open.remove(header.producerId()); if (ended != null && Objects.requireNonNull(TransactionMarker.in(bytes, 0)).isCommit()) { committed.putAll(ended); } continue; }
-Map<Place, Long> target = header.isTransactional() ? open.computeIfAbsent(header.producerId(), _ -> new HashMap<>()) : committed;
-reader.open(bytes, 0); while (reader.next()) { ByteBuffer value = Objects.requireNonNull(reader.value()); target.put(new Place(partition, reader.offset()), value.getLong(value.position())); } } }
-catch (IOException | CorruptBatchException e) { throw new Violation("partition %d is unreadable: %s", partition, e); }
-return committed; } }
+    static Map<Place, Long> of(int partition, LogView log) {
+        Map<Place, Long> committed = new HashMap<>();
+        Map<Long, Map<Place, Long>> open = new HashMap<>();
+        var header = new BatchHeader();
+        try (var reader = new BatchReader(1 << 20, 1 << 20)) {
+            for (long offset = 0; offset < log.endOffset(); offset = header.nextOffset()) {
+                if (!(log.read(offset, 1, log.endOffset(), true) instanceof LogSlice slice)
+                        || slice.file() == null) {
+                    throw new Violation("partition %d has nothing at offset %d", partition, offset);
+                }
+                ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
+                slice.file().read(bytes, slice.position());
+                header.wrap(bytes.flip(), 0);
+                if (header.isControl()) {
+                    Map<Place, Long> ended = open.remove(header.producerId());
+                    if (ended != null
+                            && Objects.requireNonNull(TransactionMarker.in(bytes, 0)).isCommit()) {
+                        committed.putAll(ended);
+                    }
+                    continue;
+                }
+                Map<Place, Long> target =
+                        header.isTransactional()
+                                ? open.computeIfAbsent(header.producerId(), _ -> new HashMap<>())
+                                : committed;
+                reader.open(bytes, 0);
+                while (reader.next()) {
+                    ByteBuffer value = Objects.requireNonNull(reader.value());
+                    target.put(
+                            new Place(partition, reader.offset()), value.getLong(value.position()));
+                }
+            }
+        } catch (IOException | CorruptBatchException e) {
+            throw new Violation("partition %d is unreadable: %s", partition, e);
+        }
+        return committed;
+    }
+}

@@ -1,76 +1,221 @@
 package io.taffrail.simulation.gateway;
 
-import io.taffrail.simulation.transaction.SimLeaders;
-import java.io.IOException;
-import io.taffrail.protocol.api.CoordinatorShards;
-import io.taffrail.gateway.coordinator.transaction.TransactionRequest.End;
-import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.broker.storage.validation.AppendOrigin;
-import io.taffrail.simulation.transaction.SimCoordinators;
-import java.nio.ByteBuffer;
-import io.taffrail.gateway.link.PartitionReader;
-import io.taffrail.protocol.records.BatchHeader;
-import io.taffrail.gateway.link.Answer;
-import io.taffrail.simulation.transaction.SimTransaction;
-import io.taffrail.protocol.api.TransactionPartitions.Claim;
-import java.util.List;
-import java.util.function.Supplier;
-import io.taffrail.simulation.cluster.Violation;
-import io.taffrail.broker.storage.read.ReadResult.LogSlice;
-import io.taffrail.gateway.link.PartitionWriter;
-import io.taffrail.protocol.records.CommittedBatches;
-import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.broker.partition.PartitionView;
-import io.taffrail.gateway.link.TopicPartition;
-import java.util.concurrent.CompletableFuture;
-import io.taffrail.simulation.cluster.SimWorld;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
+import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Begin;
+import io.taffrail.gateway.coordinator.transaction.TransactionRequest.End;
+import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.link.GroupCalls;
+import io.taffrail.gateway.link.Isolation;
+import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.link.PartitionWriter;
+import io.taffrail.gateway.link.PartitionWriter.Produced;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.link.Transactions;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.protocol.api.CoordinatorShards;
+import io.taffrail.protocol.api.TransactionPartitions.Claim;
+import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.CommittedBatches;
+import io.taffrail.protocol.records.CommittedBatches.Aborted;
+import io.taffrail.simulation.cluster.SimWorld;
+import io.taffrail.simulation.cluster.Violation;
 import io.taffrail.simulation.transaction.SimCalls;
+import io.taffrail.simulation.transaction.SimCoordinators;
+import io.taffrail.simulation.transaction.SimLeaders;
+import io.taffrail.simulation.transaction.SimTransaction;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
-import io.taffrail.gateway.link.Acks;import io.taffrail.gateway.link.Transactions;import io.taffrail.gateway.link.Isolation;import io.taffrail.gateway.link.GroupCalls;import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;import io.taffrail.gateway.link.PartitionWriter.Produced;import io.taffrail.protocol.records.CommittedBatches.Aborted;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
 /** The requests of a gateway to brokers and coordinators, over the simulated network. */
 final class SimClusterClient implements PartitionWriter, PartitionReader, Transactions {
 
-/** A long poll is a short wait and a fetch. */
-private static final long POLL_NS = 20_000_000;
+    /** A long poll is a short wait and a fetch. */
+    private static final long POLL_NS = 20_000_000;
 
-private final SimWorld world; private final SimCoordinators gateways; private final SimCalls calls; private final SimLeaders leaders; private final Supplier<MetadataImage> image;
+    private final SimWorld world;
+    private final SimCoordinators gateways;
+    private final SimCalls calls;
+    private final SimLeaders leaders;
+    private final Supplier<MetadataImage> image;
 
-SimClusterClient(SimWorld world, SimCoordinators gateways, SimCalls calls, Supplier<MetadataImage> image) { this.world = world; this.gateways = gateways; this.calls = calls; this.leaders = new SimLeaders(world, calls, image); this.image = image; }
+    SimClusterClient(
+            SimWorld world,
+            SimCoordinators gateways,
+            SimCalls calls,
+            Supplier<MetadataImage> image) {
+        this.world = world;
+        this.gateways = gateways;
+        this.calls = calls;
+        this.leaders = new SimLeaders(world, calls, image);
+        this.image = image;
+    }
 
-@Override public CompletableFuture<Answer<Produced>> produce(TopicPartition partition, ByteBuffer batch, Acks acks, int timeoutMs) { return leaders.append(partition, batch, AppendOrigin.CLIENT, null); }
+    @Override
+    public CompletableFuture<Answer<Produced>> produce(
+            TopicPartition partition, ByteBuffer batch, Acks acks, int timeoutMs) {
+        return leaders.append(partition, batch, AppendOrigin.CLIENT, null);
+    }
 
-@Override public CompletableFuture<Answer<Produced>> produce(String id, TopicPartition partition, ByteBuffer batch, int timeoutMs) { var header = new BatchHeader().wrap(batch, batch.position());
-var claim = new Claim(id, header.producerId(), header.producerEpoch(), partition.topic(), partition.partition(), true);
-return leaders.append(partition, batch, AppendOrigin.CLIENT, broker -> new SimTransaction(world, gateways, broker, claim)); }
+    @Override
+    public CompletableFuture<Answer<Produced>> produce(
+            String id, TopicPartition partition, ByteBuffer batch, int timeoutMs) {
+        var header = new BatchHeader().wrap(batch, batch.position());
+        var claim =
+                new Claim(
+                        id,
+                        header.producerId(),
+                        header.producerEpoch(),
+                        partition.topic(),
+                        partition.partition(),
+                        true);
+        return leaders.append(
+                partition,
+                batch,
+                AppendOrigin.CLIENT,
+                broker -> new SimTransaction(world, gateways, broker, claim));
+    }
 
-@Override public CompletableFuture<Answer<ProducerIdentity>> begin(String id, int timeoutMs) { return gateways.ask(calls, CoordinatorShards.shardOfTransaction(id, image.get()), (gateway, respond) -> gateway.ids().ask(free -> new Begin(id, timeoutMs, null, free)).thenAccept(respond)); }
+    @Override
+    public CompletableFuture<Answer<ProducerIdentity>> begin(String id, int timeoutMs) {
+        return gateways.ask(
+                calls,
+                CoordinatorShards.shardOfTransaction(id, image.get()),
+                (gateway, respond) ->
+                        gateway.ids()
+                                .ask(free -> new Begin(id, timeoutMs, null, free))
+                                .thenAccept(respond));
+    }
 
-@Override public CompletableFuture<Answer<ProducerIdentity>> end(String id, ProducerIdentity producer, boolean isCommitted) { return gateways.ask(calls, CoordinatorShards.shardOfTransaction(id, image.get()), (gateway, respond) -> gateway.ids().ask(free -> new End(id, producer, isCommitted, true, true, free)).thenAccept(respond)); }
+    @Override
+    public CompletableFuture<Answer<ProducerIdentity>> end(
+            String id, ProducerIdentity producer, boolean isCommitted) {
+        return gateways.ask(
+                calls,
+                CoordinatorShards.shardOfTransaction(id, image.get()),
+                (gateway, respond) ->
+                        gateway.ids()
+                                .ask(free -> new End(id, producer, isCommitted, true, true, free))
+                                .thenAccept(respond));
+    }
 
-@Override public CompletableFuture<Answer<GroupCalls.Committed>> commitOffsets(String id, ProducerIdentity producer, String group, Map<TopicPartition, Long> offsets) { throw new Violation("no client of this simulation commits offsets"); }
+    @Override
+    public CompletableFuture<Answer<GroupCalls.Committed>> commitOffsets(
+            String id, ProducerIdentity producer, String group, Map<TopicPartition, Long> offsets) {
+        throw new Violation("no client of this simulation commits offsets");
+    }
 
-@Override public CompletableFuture<Answer<Fetched>> fetch(TopicPartition partition, long offset, int maxBytes, int maxWaitMs) { return fetch(partition, offset, maxBytes, maxWaitMs, Isolation.UNCOMMITTED); }
+    @Override
+    public CompletableFuture<Answer<Fetched>> fetch(
+            TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
+        return fetch(partition, offset, maxBytes, maxWaitMs, Isolation.UNCOMMITTED);
+    }
 
-@Override public CompletableFuture<Answer<Fetched>> fetch(TopicPartition partition, long offset, int maxBytes, int maxWaitMs, Isolation isolation) { int epoch = leaders.epochOf(partition);
-return leaders.toLeader(partition, (broker, found, respond) -> broker.process().after(maxWaitMs > 0 ? POLL_NS : 0, () -> {
-if (found.view() == null) { found.open(); respond.accept(endUnknown()); } else { respond.accept(SimLeaders.standing(found, epoch, view -> read(view, offset, maxBytes, isolation))); } })); }
+    @Override
+    public CompletableFuture<Answer<Fetched>> fetch(
+            TopicPartition partition,
+            long offset,
+            int maxBytes,
+            int maxWaitMs,
+            Isolation isolation) {
+        int epoch = leaders.epochOf(partition);
+        return leaders.toLeader(
+                partition,
+                (broker, found, respond) ->
+                        broker.process()
+                                .after(
+                                        maxWaitMs > 0 ? POLL_NS : 0,
+                                        () -> {
+                                            if (found.view() == null) {
+                                                found.open();
+                                                respond.accept(endUnknown());
+                                            } else {
+                                                respond.accept(
+                                                        SimLeaders.standing(
+                                                                found,
+                                                                epoch,
+                                                                view ->
+                                                                        read(
+                                                                                view, offset,
+                                                                                maxBytes,
+                                                                                isolation)));
+                                            }
+                                        }));
+    }
 
-private static Answer<Fetched> endUnknown() { return Answer.of(new Fetched(ByteBuffer.allocate(0), -1, -1)); }
+    private static Answer<Fetched> endUnknown() {
+        return Answer.of(new Fetched(ByteBuffer.allocate(0), -1, -1));
+    }
 
-private static Answer<Fetched> read(PartitionView view, long offset, int maxBytes, Isolation isolation) { long end = end(view, isolation);
-try { if (!(view.log().readRecords(offset, maxBytes, end, true) instanceof LogSlice slice)) { return Answer.refused(Rejection.OFFSET_OUT_OF_RANGE, "offset " + offset); }
-ByteBuffer batches = ByteBuffer.allocate(slice.sizeInBytes());
-if (slice.file() != null) { slice.file().read(batches, slice.position()); } else if (!view.isSettled()) { return endUnknown(); }
-List<Aborted> aborted = isolation == Isolation.UNCOMMITTED ? List.of() : view.log().abortedIn(slice, end).stream().map(each -> new Aborted(each.producerId(), each.firstOffset())).toList();
-return Answer.of(new Fetched(CommittedBatches.of(batches.flip(), aborted), view.highWatermark(), view.log().logStartOffset(), end)); }
-catch (IOException e) { return Answer.refused(Rejection.KAFKA_STORAGE_ERROR, e.toString()); } }
+    private static Answer<Fetched> read(
+            PartitionView view, long offset, int maxBytes, Isolation isolation) {
+        long end = end(view, isolation);
+        try {
+            if (!(view.log().readRecords(offset, maxBytes, end, true) instanceof LogSlice slice)) {
+                return Answer.refused(Rejection.OFFSET_OUT_OF_RANGE, "offset " + offset);
+            }
+            ByteBuffer batches = ByteBuffer.allocate(slice.sizeInBytes());
+            if (slice.file() != null) {
+                slice.file().read(batches, slice.position());
+            } else if (!view.isSettled()) {
+                return endUnknown();
+            }
+            List<Aborted> aborted =
+                    isolation == Isolation.UNCOMMITTED
+                            ? List.of()
+                            : view.log().abortedIn(slice, end).stream()
+                                    .map(each -> new Aborted(each.producerId(), each.firstOffset()))
+                                    .toList();
+            return Answer.of(
+                    new Fetched(
+                            CommittedBatches.of(batches.flip(), aborted),
+                            view.highWatermark(),
+                            view.log().logStartOffset(),
+                            end));
+        } catch (IOException e) {
+            return Answer.refused(Rejection.KAFKA_STORAGE_ERROR, e.toString());
+        }
+    }
 
-private static long end(PartitionView view, Isolation isolation) { return isolation == Isolation.COMMITTED ? view.lastStableOffset() : view.highWatermark(); }
+    private static long end(PartitionView view, Isolation isolation) {
+        return isolation == Isolation.COMMITTED ? view.lastStableOffset() : view.highWatermark();
+    }
 
-@Override public CompletableFuture<Answer<Long>> offset(TopicPartition partition, long timestampMs) { return offset(partition, timestampMs, Isolation.UNCOMMITTED); }
+    @Override
+    public CompletableFuture<Answer<Long>> offset(TopicPartition partition, long timestampMs) {
+        return offset(partition, timestampMs, Isolation.UNCOMMITTED);
+    }
 
-/** A run is far shorter than any retention, so every time that is asked for precedes the log. */
-@Override public CompletableFuture<Answer<Long>> offset(TopicPartition partition, long timestampMs, Isolation isolation) { if (timestampMs != LATEST) { return leaders.offset(partition, EARLIEST); }
-int epoch = leaders.epochOf(partition);
-return leaders.toLeader(partition, (_, found, respond) -> respond.accept(SimLeaders.standing(found, epoch, view -> view.isSettled() ? Answer.of(end(view, isolation)) : Answer.refused(Rejection.OFFSET_NOT_AVAILABLE, "the leader is new")))); } }
+    /**
+     * A run is far shorter than any retention, so every time that is asked for precedes the log.
+     */
+    @Override
+    public CompletableFuture<Answer<Long>> offset(
+            TopicPartition partition, long timestampMs, Isolation isolation) {
+        if (timestampMs != LATEST) {
+            return leaders.offset(partition, EARLIEST);
+        }
+        int epoch = leaders.epochOf(partition);
+        return leaders.toLeader(
+                partition,
+                (_, found, respond) ->
+                        respond.accept(
+                                SimLeaders.standing(
+                                        found,
+                                        epoch,
+                                        view ->
+                                                view.isSettled()
+                                                        ? Answer.of(end(view, isolation))
+                                                        : Answer.refused(
+                                                                Rejection.OFFSET_NOT_AVAILABLE,
+                                                                "the leader is new"))));
+    }
+}

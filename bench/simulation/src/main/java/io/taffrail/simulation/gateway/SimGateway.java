@@ -1,77 +1,209 @@
 package io.taffrail.simulation.gateway;
 
-import org.apache.kafka.clients.admin.NewTopic;
-import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.simulation.transaction.SimCoordinators;
-import io.taffrail.protocol.security.SaslSession.Done;
-import java.util.function.LongSupplier;
+import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.idempotency.IdempotentWrites;
+import io.taffrail.gateway.idempotency.KeyShards;
+import io.taffrail.gateway.keys.IndexSpace;
+import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Answer;
-import java.util.List;
-import io.taffrail.kernel.fault.Rejected;
-import java.util.function.Consumer;
-import io.taffrail.simulation.cluster.SimProcess;
-import io.taffrail.simulation.cluster.Violation;
-import io.taffrail.simulation.cluster.SimLoop;
-import io.taffrail.simulation.transaction.SimCoordinator;
-import io.taffrail.simulation.cluster.SimClock;
-import java.util.function.Predicate;
-import io.taffrail.kernel.fault.Rejection;
-import java.util.concurrent.CompletableFuture;
-import java.util.Random;
-import io.taffrail.kernel.metadata.ConfigResource;
-import io.taffrail.simulation.cluster.SimWorld;
-import io.taffrail.simulation.cluster.SimLink;
-import io.taffrail.simulation.transaction.SimCalls;
+import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.link.ClusterMetadata;
+import io.taffrail.gateway.link.KeyedWrites;
+import io.taffrail.gateway.produce.BatchingProducer;
+import io.taffrail.gateway.produce.Deliveries;
+import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.produce.ProducerLimits;
+import io.taffrail.gateway.produce.TopicDirectory;
+import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.gateway.transaction.Places;
+import io.taffrail.gateway.transaction.TransactionLimits;
+import io.taffrail.gateway.transaction.TransactionPool;
+import io.taffrail.gateway.transaction.TransactionPorts;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.protocol.security.SaslSession.Done;
+import io.taffrail.simulation.cluster.SimClock;
+import io.taffrail.simulation.cluster.SimLink;
+import io.taffrail.simulation.cluster.SimLoop;
+import io.taffrail.simulation.cluster.SimProcess;
+import io.taffrail.simulation.cluster.SimWorld;
+import io.taffrail.simulation.cluster.Violation;
+import io.taffrail.simulation.transaction.SimCalls;
+import io.taffrail.simulation.transaction.SimCoordinator;
+import io.taffrail.simulation.transaction.SimCoordinators;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
-import io.taffrail.gateway.link.Acks;import io.taffrail.gateway.link.ClusterMetadata;import io.taffrail.gateway.link.ClusterAdmin;import io.taffrail.gateway.link.KeyedWrites;import io.taffrail.gateway.access.CallerAccess;import io.taffrail.gateway.keys.IndexSpace;import io.taffrail.gateway.produce.BatchingProducer;import io.taffrail.gateway.produce.TopicDirectory;import io.taffrail.gateway.produce.ProducerLimits;import io.taffrail.gateway.produce.NewRecord;import io.taffrail.gateway.produce.Deliveries;import io.taffrail.gateway.schema.KnownSchemas;import io.taffrail.gateway.idempotency.KeyShards;import io.taffrail.gateway.idempotency.IdempotentWrites;import io.taffrail.gateway.transaction.TransactionPool;import io.taffrail.gateway.transaction.TransactionPorts;import io.taffrail.gateway.transaction.TransactionLimits;import io.taffrail.gateway.transaction.Places;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.NewTopic;
+
 /** The product's producers, assembled in one process of a gateway. */
 final class SimGateway implements ClusterMetadata, ClusterAdmin {
 
-private static final int BATCH_BYTES_MAX = 1 << 20;
+    private static final int BATCH_BYTES_MAX = 1 << 20;
 
-final int id; final SimProcess process; final SimClusterClient client; final TransactionPool transactions; final IdempotentWrites keyed;
+    final int id;
+    final SimProcess process;
+    final SimClusterClient client;
+    final TransactionPool transactions;
+    final IdempotentWrites keyed;
 
-private final SimLink link; private final LongSupplier producerIds; private final BatchingProducer producer; private final KeyShards shards; private long followedIndex;
+    private final SimLink link;
+    private final LongSupplier producerIds;
+    private final BatchingProducer producer;
+    private final KeyShards shards;
+    private long followedIndex;
 
-/** @param all the process that runs on the gateway with that id now */
-SimGateway(SimWorld world, SimCoordinators coordinators, SimCoordinator node, IntFunction<SimGateway> all, LongSupplier producerIds, Random random) { this.id = node.id(); this.process = node.life().process(); this.link = node.life().link(); this.producerIds = producerIds;
-var calls = new SimCalls(world, id, process); var clock = new SimClock(world.scheduler()); var loop = new SimLoop(process, 10_000); client = new SimClusterClient(world, coordinators, calls, link::image);
-// Short enough to end within a fault, with the outcome of a batch unknown.
-int deliveryMs = 500 + random.nextInt(3_000);
-// The gateway accepts timestamps that the brokers reject.
-var settings = Map.of("log.message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));
-var topics = new TopicDirectory(this, _ -> this, id, settings, deliveryMs, clock);
-producer = new BatchingProducer(client, this, KnownSchemas.NONE, topics, new ProducerLimits(1 << 20, 1_000, deliveryMs), clock, loop, random);
-var ports = new TransactionPorts(client, loop, clock, new TransactionLimits(1 << 20, 1_000, deliveryMs), _ -> BATCH_BYTES_MAX, _ -> false, _ -> {});
-transactions = new TransactionPool(ports, id); shards = new KeyShards(ports, client, id, () -> -1, IndexSpace.onHeap(1 << 20));
-KeyedWrites others = (owner, write, timeoutMs) -> { SimGateway to = all.apply(owner); return calls.ask(owner, to.process, timeoutMs, respond -> to.shards.submit(write).thenAccept(respond)); };
-keyed = new IdempotentWrites(ports, this, this, shards, others, id); process.after(0, this::followMetadata); }
+    /**
+     * @param all the process that runs on the gateway with that id now
+     */
+    SimGateway(
+            SimWorld world,
+            SimCoordinators coordinators,
+            SimCoordinator node,
+            IntFunction<SimGateway> all,
+            LongSupplier producerIds,
+            Random random) {
+        this.id = node.id();
+        this.process = node.life().process();
+        this.link = node.life().link();
+        this.producerIds = producerIds;
+        var calls = new SimCalls(world, id, process);
+        var clock = new SimClock(world.scheduler());
+        var loop = new SimLoop(process, 10_000);
+        client = new SimClusterClient(world, coordinators, calls, link::image);
+        // Short enough to end within a fault, with the outcome of a batch unknown.
+        int deliveryMs = 500 + random.nextInt(3_000);
+        // The gateway accepts timestamps that the brokers reject.
+        var settings = Map.of("log.message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));
+        var topics = new TopicDirectory(this, _ -> this, id, settings, deliveryMs, clock);
+        producer =
+                new BatchingProducer(
+                        client,
+                        this,
+                        KnownSchemas.NONE,
+                        topics,
+                        new ProducerLimits(1 << 20, 1_000, deliveryMs),
+                        clock,
+                        loop,
+                        random);
+        var ports =
+                new TransactionPorts(
+                        client,
+                        loop,
+                        clock,
+                        new TransactionLimits(1 << 20, 1_000, deliveryMs),
+                        _ -> BATCH_BYTES_MAX,
+                        _ -> false,
+                        _ -> {});
+        transactions = new TransactionPool(ports, id);
+        shards = new KeyShards(ports, client, id, () -> -1, IndexSpace.onHeap(1 << 20));
+        KeyedWrites others =
+                (owner, write, timeoutMs) -> {
+                    SimGateway to = all.apply(owner);
+                    return calls.ask(
+                            owner,
+                            to.process,
+                            timeoutMs,
+                            respond -> to.shards.submit(write).thenAccept(respond));
+                };
+        keyed = new IdempotentWrites(ports, this, this, shards, others, id);
+        process.after(0, this::followMetadata);
+    }
 
-private void followMetadata() { if (image().appliedIndex() != followedIndex) { followedIndex = image().appliedIndex(); shards.follow(image()); } process.after(10_000_000, this::followMetadata); }
+    private void followMetadata() {
+        if (image().appliedIndex() != followedIndex) {
+            followedIndex = image().appliedIndex();
+            shards.follow(image());
+        }
+        process.after(10_000_000, this::followMetadata);
+    }
 
-/** A plain POST of one record. */
-CompletableFuture<Answer<Places>> post(String topic, NewRecord record) { var response = new CompletableFuture<Answer<Places>>();
-var sink = new Deliveries() { @Override public void delivered(int tag, int count, int partition, long offset, long timeMs) { var places = new Places(1); places.set(0, partition, offset, timeMs); response.complete(Answer.of(places)); }
+    /** A plain POST of one record. */
+    CompletableFuture<Answer<Places>> post(String topic, NewRecord record) {
+        var response = new CompletableFuture<Answer<Places>>();
+        var sink =
+                new Deliveries() {
+                    @Override
+                    public void delivered(
+                            int tag, int count, int partition, long offset, long timeMs) {
+                        var places = new Places(1);
+                        places.set(0, partition, offset, timeMs);
+                        response.complete(Answer.of(places));
+                    }
 
-@Override public void refused(int tag, int count, Rejected why) { response.complete(Answer.refused(why)); } };
-topic(topic).accept(found -> producer.sendOne(CallerAccess.unlimited(), found, record, Acks.ALL, BATCH_BYTES_MAX, sink), why -> sink.refused(0, 1, why)); return response; }
+                    @Override
+                    public void refused(int tag, int count, Rejected why) {
+                        response.complete(Answer.refused(why));
+                    }
+                };
+        topic(topic)
+                .accept(
+                        found ->
+                                producer.sendOne(
+                                        CallerAccess.unlimited(),
+                                        found,
+                                        record,
+                                        Acks.ALL,
+                                        BATCH_BYTES_MAX,
+                                        sink),
+                        why -> sink.refused(0, 1, why));
+        return response;
+    }
 
-@Override public MetadataImage image() { return link.image(); }
+    @Override
+    public MetadataImage image() {
+        return link.image();
+    }
 
-@Override public CompletableFuture<Answer<ProducerIdentity>> newProducerId() { return CompletableFuture.completedFuture(Answer.of(new ProducerIdentity(producerIds.getAsLong(), (short) 0))); }
+    @Override
+    public CompletableFuture<Answer<ProducerIdentity>> newProducerId() {
+        return CompletableFuture.completedFuture(
+                Answer.of(new ProducerIdentity(producerIds.getAsLong(), (short) 0)));
+    }
 
-@Override public CompletableFuture<Answer<Done>> createTopic(NewTopic topic, boolean validateOnly) { return CompletableFuture.completedFuture(Answer.refused(Rejection.TOPIC_ALREADY_EXISTS, "the simulation creates all topics")); }
+    @Override
+    public CompletableFuture<Answer<Done>> createTopic(NewTopic topic, boolean validateOnly) {
+        return CompletableFuture.completedFuture(
+                Answer.refused(
+                        Rejection.TOPIC_ALREADY_EXISTS, "the simulation creates all topics"));
+    }
 
-@Override public void listen(Consumer<MetadataImage> listener) { throw unexpected(); }
+    @Override
+    public void listen(Consumer<MetadataImage> listener) {
+        throw unexpected();
+    }
 
-@Override public CompletableFuture<Boolean> await(Predicate<MetadataImage> wanted, long timeoutMs) { throw unexpected(); }
+    @Override
+    public CompletableFuture<Boolean> await(Predicate<MetadataImage> wanted, long timeoutMs) {
+        throw unexpected();
+    }
 
-@Override public CompletableFuture<Answer<Done>> deleteTopic(String topic) { throw unexpected(); }
+    @Override
+    public CompletableFuture<Answer<Done>> deleteTopic(String topic) {
+        throw unexpected();
+    }
 
-@Override public CompletableFuture<Answer<Done>> createPartitions(String topic, int totalCount, boolean validateOnly) { throw unexpected(); }
+    @Override
+    public CompletableFuture<Answer<Done>> createPartitions(
+            String topic, int totalCount, boolean validateOnly) {
+        throw unexpected();
+    }
 
-@Override public CompletableFuture<Answer<Done>> alterConfigs(ConfigResource resource, List<ConfigChange> changes, boolean validateOnly) { throw unexpected(); }
+    @Override
+    public CompletableFuture<Answer<Done>> alterConfigs(
+            ConfigResource resource, List<ConfigChange> changes, boolean validateOnly) {
+        throw unexpected();
+    }
 
-private static Violation unexpected() { return new Violation("a producer has made a request that it should not need"); } }
+    private static Violation unexpected() {
+        return new Violation("a producer has made a request that it should not need");
+    }
+}

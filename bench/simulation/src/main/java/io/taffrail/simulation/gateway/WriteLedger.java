@@ -1,37 +1,81 @@
 package io.taffrail.simulation.gateway;
 
+import io.taffrail.gateway.transaction.Places;
+import io.taffrail.simulation.cluster.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import io.taffrail.simulation.cluster.Violation;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
-import io.taffrail.gateway.transaction.Places;
+import org.jspecify.annotations.Nullable;
+
 /** What clients sent and were told, checked against the committed records at the end of a run. */
 final class WriteLedger {
 
-private final List<Write> writes = new ArrayList<>(); private long nextValue;
+    private final List<Write> writes = new ArrayList<>();
+    private long nextValue;
 
-enum Kind { PLAIN, INVALID, TRANSACTION, KEYED }
+    enum Kind {
+        PLAIN,
+        INVALID,
+        TRANSACTION,
+        KEYED
+    }
 
-/** One request. Each of its records has a value of its own. */
-static final class Write { final Kind kind; final List<Long> values; @Nullable Places acknowledged;
+    /** One request. Each of its records has a value of its own. */
+    static final class Write {
+        final Kind kind;
+        final List<Long> values;
+        @Nullable Places acknowledged;
 
-Write(Kind kind, List<Long> values) { this.kind = kind; this.values = values; } }
+        Write(Kind kind, List<Long> values) {
+            this.kind = kind;
+            this.values = values;
+        }
+    }
 
-record Place(int partition, long offset) {}
+    record Place(int partition, long offset) {}
 
-Write begin(Kind kind, int records) { var write = new Write(kind, LongStream.range(nextValue, nextValue + records).boxed().toList()); nextValue += records; writes.add(write); return write; }
+    Write begin(Kind kind, int records) {
+        var write =
+                new Write(kind, LongStream.range(nextValue, nextValue + records).boxed().toList());
+        nextValue += records;
+        writes.add(write);
+        return write;
+    }
 
-long acknowledgedCount(Kind kind) { return writes.stream().filter(each -> each.kind == kind && each.acknowledged != null).count(); }
+    long acknowledgedCount(Kind kind) {
+        return writes.stream()
+                .filter(each -> each.kind == kind && each.acknowledged != null)
+                .count();
+    }
 
-void check(Map<Place, Long> committed) { Map<Long, Place> byValue = new HashMap<>();
-committed.forEach((place, value) -> { Place other = byValue.put(value, place); if (other != null) { throw new Violation("value %d is stored at %s and at %s", value, other, place); } });
-writes.forEach(write -> check(write, byValue)); }
+    void check(Map<Place, Long> committed) {
+        Map<Long, Place> byValue = new HashMap<>();
+        committed.forEach((place, value) -> {
+            Place other = byValue.put(value, place);
+            if (other != null) {
+                throw new Violation("value %d is stored at %s and at %s", value, other, place);
+            }
+        });
+        writes.forEach(write -> check(write, byValue));
+    }
 
-private static void check(Write write, Map<Long, Place> byValue) { long stored = write.values.stream().filter(byValue::containsKey).count();
-if (stored > 0 && (write.kind == Kind.INVALID || stored < write.values.size())) { throw new Violation("%d records of the %s write %s are stored", stored, write.kind, write.values); }
-Places told = write.acknowledged;
-for (int i = 0; told != null && i < write.values.size(); i++) { var place = new Place(told.partition(i), told.offset(i)); long value = write.values.get(i);
-if (!place.equals(byValue.get(value))) { throw new Violation("value %d of a %s write was acknowledged at %s, and is at %s", value, write.kind, place, String.valueOf(byValue.get(value))); } } } }
+    private static void check(Write write, Map<Long, Place> byValue) {
+        long stored = write.values.stream().filter(byValue::containsKey).count();
+        if (stored > 0 && (write.kind == Kind.INVALID || stored < write.values.size())) {
+            throw new Violation(
+                    "%d records of the %s write %s are stored", stored, write.kind, write.values);
+        }
+        Places told = write.acknowledged;
+        for (int i = 0; told != null && i < write.values.size(); i++) {
+            var place = new Place(told.partition(i), told.offset(i));
+            long value = write.values.get(i);
+            if (!place.equals(byValue.get(value))) {
+                throw new Violation(
+                        "value %d of a %s write was acknowledged at %s, and is at %s",
+                        value, write.kind, place, String.valueOf(byValue.get(value)));
+            }
+        }
+    }
+}

@@ -153,7 +153,7 @@ public final class SimLeaders implements PartitionWriter, PartitionReader {
     }
 
     /** What is read from a leader. */
-public interface Question<T> {
+    public interface Question<T> {
         Answer<T> of(PartitionView view);
     }
 
@@ -179,12 +179,11 @@ public interface Question<T> {
     }
 
     /** What a broker does with a request for one of its partitions. */
-public interface Request<T> {
+    public interface Request<T> {
         void run(BrokerLife broker, Partition partition, Consumer<Answer<T>> answer);
     }
 
-    public <T> CompletableFuture<Answer<T>> toLeader(
-            TopicPartition partition, Request<T> request) {
+    public <T> CompletableFuture<Answer<T>> toLeader(TopicPartition partition, Request<T> request) {
         PartitionImage known = image.get().partition(partition.topic(), partition.partition());
         if (known == null || !known.hasLeader()) {
             return calls.ask(0, null, ANSWER_MS, _ -> {});

@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The transaction of a batch, as the broker that it came to asks about it. */
-public record SimTransaction(SimWorld world, SimCoordinators gateways, BrokerLife broker, Claim claim)
+public record SimTransaction(
+        SimWorld world, SimCoordinators gateways, BrokerLife broker, Claim claim)
         implements ProducerTransaction {
 
     @Override

@@ -1,31 +1,67 @@
 package io.taffrail.simulation.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.Test;
+
+import io.taffrail.simulation.BugHunt;
+import io.taffrail.simulation.MutantLoader;
+import io.taffrail.simulation.MutantLoader.Behaviour;
 import java.util.ArrayList;
 import java.util.List;
-import io.taffrail.simulation.BugHunt;import io.taffrail.simulation.MutantLoader;import io.taffrail.simulation.MutantLoader.Behaviour;import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** Whatever fails, what a gateway acknowledges is stored once, and can be read. */
 class GatewaySimulationTest {
 
-private static final int SEEDS = 30;
+    private static final int SEEDS = 15;
 
-@Test void writesAreStoredOnceWhateverFails() { run(0, SEEDS); }
+    @Test
+    void writesAreStoredOnceWhateverFails() {
+        run(0, SEEDS);
+    }
 
-@Test @Tag("swarm") void writesAreStoredOnceInASwarm() { run(SEEDS, Integer.getInteger("seeds", 5_000)); }
+    @Test
+    @Tag("swarm")
+    void writesAreStoredOnceInASwarm() {
+        run(SEEDS, Integer.getInteger("seeds", 5_000));
+    }
 
-/** Replays one seed: {@code -Dtest=GatewaySimulationTest#oneSeed -Dseed=…}. */
-@Test void oneSeed() { long seed = Long.getLong("seed", 7L); assertThat(new GatewaySimulation(seed).run()).isEqualTo(new GatewaySimulation(seed).run()); }
+    /** Replays one seed: {@code -Dtest=GatewaySimulationTest#oneSeed -Dseed=…}. */
+    @Test
+    void oneSeed() {
+        long seed = Long.getLong("seed", 7L);
+        assertThat(new GatewaySimulation(seed).run()).isEqualTo(new GatewaySimulation(seed).run());
+    }
 
-@ParameterizedTest(name = "{0}") @CsvSource({
-"a sequence is reused after an unknown outcome, kernel.fault.Rejection, mayHaveAppended, NOTHING",
-"an invalid record fails its whole batch, kernel.fault.Rejection, isInvalidBatch, NOTHING",
-"an empty fetch means that there is no record, gateway.link.ReadCursor, isAtEnd, TRUE",
-"keys are forgotten in a restart, gateway.idempotency.KeyShard, load, NOTHING",
-}) void findsAPlantedBug(String what, String className, String method, Behaviour behaviour) throws Exception { BugHunt.in(GatewaySimulation.class, new MutantLoader(className, method, behaviour)).mustFind(what, 400); }
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a sequence is reused after an unknown outcome, kernel.fault.Rejection, mayHaveAppended, NOTHING",
+        "an invalid record fails its whole batch, kernel.fault.Rejection, isInvalidBatch, NOTHING",
+        "an empty fetch means that there is no record, gateway.link.ReadCursor, isAtEnd, TRUE",
+        "keys are forgotten in a restart, gateway.idempotency.KeyShard, load, NOTHING",
+    })
+    void findsAPlantedBug(String what, String className, String method, Behaviour behaviour)
+            throws Exception {
+        BugHunt.in(GatewaySimulation.class, new MutantLoader(className, method, behaviour))
+                .mustFind(what, 400);
+    }
 
-private static void run(long first, int count) { List<GatewaySimulation.Tally> tallies = new ArrayList<>();
-for (long seed = first; seed < first + count; seed++) { try { tallies.add(new GatewaySimulation(seed).run()); } catch (RuntimeException | AssertionError failure) { throw new AssertionError("seed %d: %s%n  replay: -Dtest=GatewaySimulationTest#oneSeed -Dseed=%d".formatted(seed, failure.getMessage(), seed), failure); } }
-assertThat(tallies).anyMatch(each -> each.plain() > 20 && each.transactions() > 10 && each.keyed() > 10); } }
+    private static void run(long first, int count) {
+        List<GatewaySimulation.Tally> tallies = new ArrayList<>();
+        for (long seed = first; seed < first + count; seed++) {
+            try {
+                tallies.add(new GatewaySimulation(seed).run());
+            } catch (RuntimeException | AssertionError failure) {
+                throw new AssertionError(
+                        "seed %d: %s%n  replay: -Dtest=GatewaySimulationTest#oneSeed -Dseed=%d"
+                                .formatted(seed, failure.getMessage(), seed),
+                        failure);
+            }
+        }
+        assertThat(tallies)
+                .anyMatch(
+                        each -> each.plain() > 20 && each.transactions() > 10 && each.keyed() > 10);
+    }
+}
