@@ -14,7 +14,7 @@ class GroupPlantedBugsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "what a log says is passed over, coordinator.ShardLoad, takeBatch, NOTHING",
+        "what a log says is passed over, coordinator.ShardLoad, onRecord, NOTHING",
         "timers are not set, coordinator.ShardTimers, schedule, NOTHING",
         "commits of the overtaken are taken, coordinator.group.offsets.CommitChecks, judge, NOTHING",
         "sessions never end, coordinator.group.consumer.MemberTimeouts, expire, NOTHING",
