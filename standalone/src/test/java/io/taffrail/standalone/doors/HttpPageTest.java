@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +43,7 @@ class HttpPageTest {
                 Standalone secured = SecuredNode.start(directory.resolve("secured"))) {
             String address = address(node);
             String securedAddress = address(secured);
+            awaitGroupCoordinator(node);
             int run = 0;
             for (ConsoleStep step : ConsoleStep.of(Files.readString(PAGE))) {
                 String command =
@@ -104,5 +107,16 @@ class HttpPageTest {
         return isEndless
                 ? "timeout " + STREAM_S + " bash -c '" + typed.replace("'", "'\\''") + "'"
                 : typed;
+    }
+
+    /**
+     * A transaction that waits too long for the coordinator is run again, at other offsets than the
+     * page shows.
+     */
+    private static void awaitGroupCoordinator(Standalone node) throws Exception {
+        try (var admin =
+                Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + node.kafkaPort()))) {
+            admin.listConsumerGroupOffsets("billing").partitionsToOffsetAndMetadata().get();
+        }
     }
 }

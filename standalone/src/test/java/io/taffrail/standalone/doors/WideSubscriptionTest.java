@@ -50,11 +50,7 @@ class WideSubscriptionTest {
                     String value = "v".repeat(partition % 2 == 0 ? 10 : 400_000);
                     var post =
                             HttpRequest.newBuilder(
-                                            URI.create(
-                                                    topic
-                                                            + "/partitions/"
-                                                            + partition
-                                                            + "/records"))
+                                            URI.create(topic + "/records?partition=" + partition))
                                     .header("Content-Type", "text/plain")
                                     .POST(HttpRequest.BodyPublishers.ofString(value));
                     assertThat(http.send(post.build(), BodyHandlers.ofString()).statusCode())
