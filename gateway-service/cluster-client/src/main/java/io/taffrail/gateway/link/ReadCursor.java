@@ -83,7 +83,8 @@ public final class ReadCursor {
         if (position > from) {
             return new Read.Records(partition, fetched, from, position);
         }
-        return isAtEnd(fetched) ? new Read.CaughtUp()
+        return isAtEnd(fetched)
+                ? new Read.CaughtUp()
                 : new Read.NotAvailable(
                         new Rejected(
                                 Rejection.OFFSET_NOT_AVAILABLE,
@@ -94,5 +95,10 @@ public final class ReadCursor {
                                         + " yet: retry"));
     }
 
-/** A broker reports no high watermark while it opens the log, or has just been elected. */
-private boolean isAtEnd(Fetched fetched) { return fetched.highWatermark() >= 0 && position >= knownEndOffset && !fetched.batches().hasRemaining(); } }
+    /** A broker reports no high watermark while it opens the log, or has just been elected. */
+    private boolean isAtEnd(Fetched fetched) {
+        return fetched.highWatermark() >= 0
+                && position >= knownEndOffset
+                && !fetched.batches().hasRemaining();
+    }
+}
