@@ -49,6 +49,15 @@ public interface RecordSink {
     /** There is nothing more to send now: flushes the buffered records. */
     void flush() throws IOException;
 
+    /**
+     * Runs the task once everything that was flushed so far has been written completely to the
+     * connection, and never if the connection is lost before. The task must not block. The default
+     * is for sinks whose {@link #flush} blocks until then.
+     */
+    default void whenSent(Runnable task) {
+        task.run();
+    }
+
     /** Called about once a second while nothing is sent, to send heartbeats. */
     void idle() throws IOException;
 
