@@ -161,6 +161,11 @@ public final class Socket {
         output.awaitRoom();
     }
 
+    /** Runs the task once the records that were taken are written; never if they are lost. */
+    void whenSent(Runnable task) {
+        unread.whenSent(task);
+    }
+
     /** The client reads again: sends the bytes that were kept for it. */
     void drain() throws IOException {
         writing.lock();

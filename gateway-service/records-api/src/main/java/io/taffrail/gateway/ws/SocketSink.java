@@ -167,6 +167,11 @@ final class SocketSink implements RecordSink {
     }
 
     @Override
+    public void whenSent(Runnable task) {
+        socket.whenSent(task);
+    }
+
+    @Override
     public void idle() {
         // The socket's own heartbeat does this for all its subscriptions.
     }

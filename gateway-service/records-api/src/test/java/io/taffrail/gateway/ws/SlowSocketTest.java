@@ -83,6 +83,23 @@ class SlowSocketTest {
         assertThat(unread.count()).isEqualTo(1);
     }
 
+    @Test
+    void aFrameCountsAsSentOnlyWhenItsLastByteIsWritten() throws Exception {
+        room = 5;
+        assertThat(offer(0)).isEqualTo(8);
+        socket.whenSent(() -> told++);
+        assertThat(told).isZero();
+        room = 5;
+        socket.drain();
+        assertThat(told).isEqualTo(1);
+        assertThat(offer(8)).isEqualTo(12);
+        socket.whenSent(() -> told++);
+        socket.disconnect();
+        socket.flush();
+        socket.whenSent(() -> told++);
+        assertThat(told).isEqualTo(1);
+    }
+
     private int offer(int from) throws IOException {
         return socket.offer(FRAMES, from, FRAMES.length, at -> (at + 3) / 4 * 4);
     }
