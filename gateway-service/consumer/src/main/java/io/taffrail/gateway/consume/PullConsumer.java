@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +47,7 @@ public final class PullConsumer {
     private ReadRight right;
     private @Nullable PullSource source;
     private boolean isSubscribed;
-    private @Nullable Pattern pattern;
+    private @Nullable TopicPattern pattern;
     private @Nullable MetadataImage matchedIn;
     private boolean isOver;
 
@@ -125,11 +124,17 @@ public final class PullConsumer {
     /**
      * The same for all topics that match, also those that are created later; not for internal ones.
      */
-    public synchronized void subscribe(Pattern topicPattern) {
+    public synchronized void subscribe(TopicPattern topicPattern) {
         requireNotAssigned();
+        TopicPattern before = pattern;
         pattern = topicPattern;
         matchedIn = null;
-        follow();
+        try {
+            follow();
+        } catch (PullRefused e) {
+            pattern = before;
+            throw e;
+        }
     }
 
     private void requireNotAssigned() {
@@ -146,21 +151,21 @@ public final class PullConsumer {
 
     /** Joins with the topics that match now, if they have changed. */
     private synchronized void follow() {
-        Pattern wanted = pattern;
+        TopicPattern wanted = pattern;
         MetadataImage image = services.subscriptions().image();
         if (wanted == null || image == matchedIn) {
             return;
         }
-        matchedIn = image;
         Access access = caller.now();
         List<String> matching =
                 image.topics().stream()
                         .filter(topic -> !topic.internal())
                         .map(TopicImage::name)
-                        .filter(topic -> wanted.matcher(topic).matches())
                         .filter(topic -> access.allows(Operation.READ, ResourceKind.TOPIC, topic))
+                        .filter(wanted.newMatcher())
                         .sorted()
                         .toList();
+        matchedIn = image;
         require(matching);
         join(matching);
     }

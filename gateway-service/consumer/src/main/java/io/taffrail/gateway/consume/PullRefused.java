@@ -14,6 +14,8 @@ public final class PullRefused extends RuntimeException {
     public enum Reason {
         /** Not possible in the instance's state. */
         STATE,
+        /** A value in the request cannot be used. */
+        INVALID,
         /** No such instance on this gateway. */
         UNKNOWN_INSTANCE,
         /** The name is taken. */

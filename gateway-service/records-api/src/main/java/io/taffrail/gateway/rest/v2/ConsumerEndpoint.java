@@ -3,6 +3,7 @@ package io.taffrail.gateway.rest.v2;
 import io.taffrail.gateway.consume.PullBatch;
 import io.taffrail.gateway.consume.PullConsumer;
 import io.taffrail.gateway.consume.PullOptions.Offsets;
+import io.taffrail.gateway.consume.TopicPattern;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
@@ -26,8 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 
 /** The requests to one consumer instance: all paths below its own. */
 final class ConsumerEndpoint {
@@ -41,8 +40,6 @@ final class ConsumerEndpoint {
     private static final long BYTES_MAX = 64L << 20;
 
     /** Kafka's own bound is the length of a topic's name. */
-    private static final int PATTERN_CHARS_MAX = 249;
-
     private final Subscriptions subscriptions;
 
     ConsumerEndpoint(Subscriptions subscriptions) {
@@ -60,31 +57,12 @@ final class ConsumerEndpoint {
         if (topics != null) {
             consumer.subscribe(topics);
         } else if (pattern != null) {
-            consumer.subscribe(compile(pattern));
+            consumer.subscribe(new TopicPattern(pattern));
         } else {
             throw ConsumerBody.unprocessable(
                     "the body has neither \"topics\" nor \"topic_pattern\"");
         }
         call.empty(204);
-    }
-
-    private static Pattern compile(String pattern) {
-        if (pattern.length() > PATTERN_CHARS_MAX) {
-            throw ConsumerBody.unprocessable(
-                    "topic_pattern has "
-                            + pattern.length()
-                            + " characters and the limit is "
-                            + PATTERN_CHARS_MAX);
-        }
-        try {
-            return Pattern.compile(pattern);
-        } catch (PatternSyntaxException e) {
-            throw ConsumerBody.unprocessable(
-                    "topic_pattern "
-                            + pattern
-                            + " is not a regular expression: "
-                            + e.getDescription());
-        }
     }
 
     void subscription(HttpCall call, PullConsumer consumer) throws IOException {

@@ -13,6 +13,7 @@ final class PullProblems {
         String detail = String.valueOf(refused.getMessage());
         return switch (refused.reason()) {
             case STATE -> state(detail);
+            case INVALID -> ConsumerBody.unprocessable(detail).problem();
             case UNKNOWN_INSTANCE ->
                     new Problem(
                             404, 40403, "unknown-consumer", "Consumer not found", detail, false);
