@@ -18,10 +18,12 @@ import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.wire.KeyedOutcome;
 import io.taffrail.protocol.wire.KeyedWrite;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,9 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
     private final KeyTable table;
     private final Map<KeyHash, Write> underWay = new HashMap<>();
     private final GroupCommit<Write> commits;
+
+    /** A closed log does not call back, so {@link #close} completes these. */
+    private final Set<CompletableFuture<Answer<KeyedOutcome>>> awaitingRoom = new LinkedHashSet<>();
 
     /** Whether the log has keys that did not fit, so that no key is known to be unused. */
     private boolean isIncomplete;
@@ -94,9 +99,7 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
 
     void submit(KeyedWrite keyed, CompletableFuture<Answer<KeyedOutcome>> answer) {
         if (isClosed) {
-            answer.complete(
-                    Answer.refused(
-                            Rejection.NOT_COORDINATOR, "the idempotency key has moved: retry"));
+            rejectAsMoved(answer);
             return;
         }
         Write other = underWay.get(keyed.key());
@@ -122,10 +125,17 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
         }
     }
 
+    private static void rejectAsMoved(CompletableFuture<Answer<KeyedOutcome>> answer) {
+        answer.complete(
+                Answer.refused(Rejection.NOT_COORDINATOR, "the idempotency key has moved: retry"));
+    }
+
     private void makeRoomFor(KeyedWrite keyed, CompletableFuture<Answer<KeyedOutcome>> answer) {
+        awaitingRoom.add(answer);
         log.firstSince(
                 keptSinceMs(),
                 kept -> {
+                    awaitingRoom.remove(answer);
                     table.forgetOldest(kept);
                     if (table.reserve(underWay.size() + 1)) {
                         submit(keyed, answer);
@@ -216,6 +226,7 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
         commits.close();
         log.close();
         table.close();
+        awaitingRoom.forEach(KeyShard::rejectAsMoved);
     }
 
     @Override

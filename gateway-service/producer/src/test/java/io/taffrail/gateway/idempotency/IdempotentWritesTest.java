@@ -14,6 +14,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
+import io.taffrail.protocol.wire.KeyedWrite;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
@@ -213,6 +214,33 @@ class IdempotentWritesTest {
         assertThat(why.reason()).isEqualTo(Rejection.THROTTLING_QUOTA_EXCEEDED);
         assertThat(why.message()).contains("larger heap");
         assertThat(written(write(one, "k0", "x")).isRepeated()).isTrue();
+    }
+
+    @Test
+    void aWriteThatWaitsForRoomIsRejectedWhenItsPartitionMoves() {
+        gateways.keyBytesMax = IdempotencyTopic.PARTITIONS * 16 * 3 * 8;
+        Gateways.Gateway one = gateways.start(FIRST);
+        for (int i = 0; i < 200; i++) {
+            write(one, "k" + i, "x");
+        }
+        gateways.cluster.holdOffsets();
+        IdempotencyKey key = key("new", "x");
+        var waiting =
+                one.shards.submit(
+                        new KeyedWrite(
+                                0, key.key(), key.fingerprint(), WriteCodec.toBytes(order("new"))));
+        gateways.time.runUntil(() -> gateways.cluster.heldOffsetCount() > 0);
+
+        for (int shard = 0; shard < 3; shard++) {
+            gateways.assign(shard, FIRST + 1);
+        }
+        long later = gateways.time.nowMs() + 1_000;
+        gateways.time.runUntil(() -> waiting.isDone() || gateways.time.nowMs() >= later);
+
+        assertThat(waiting)
+                .isCompletedWithValueMatching(response ->
+                        response.fold(
+                                _ -> false, why -> why.reason() == Rejection.NOT_COORDINATOR));
     }
 
     @Test
