@@ -19,5 +19,6 @@
     <dependency><groupId>io.taffrail</groupId><artifactId>controller-service</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-coordinator</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-producer</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-consumer</artifactId></dependency>
   </dependencies>
 </project>

@@ -27,6 +27,7 @@ import io.taffrail.protocol.wire.AppendIfResponse;
 import io.taffrail.protocol.wire.AppendOutcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * batch if the log has nothing newer at all. Only the leader can decide that, since others write
  * meanwhile: it looks at its turn, when all that was appended before is in the log.
  */
-final class AppendIfHandler implements ApiHandler {
+public final class AppendIfHandler implements ApiHandler {
 
     /** What the partition's loop reads for one append. */
     private static final int SEARCHED_BYTES_MAX = 1 << 20;
@@ -63,23 +64,40 @@ final class AppendIfHandler implements ApiHandler {
                                             .formatted(request.topic(), request.partition()))));
             return;
         }
+        append(partition, request, exchange.peer(), exchange.receivedNs(), exchange::respond);
+    }
+
+    /** Appends to a partition of this broker. The simulation calls it without a connection. */
+    public static void append(
+            Partition partition,
+            AppendIfRequest request,
+            @Nullable Object peer,
+            long receivedNs,
+            Consumer<AppendIfResponse> respond) {
         ByteBuffer batch = ByteBuffer.wrap(request.batch());
-        Rejected objection = objection(partition, batch);
+        Rejected objection = objection(partition, request.condition(), batch);
         if (objection != null) {
-            exchange.respond(refusal(objection));
+            respond.accept(refusal(objection));
             return;
         }
         partition.append(
                 new PendingAppend(
-                        new AppendRequest(batch, AppendOrigin.CLIENT, exchange.peer()),
+                        new AppendRequest(batch, AppendOrigin.CLIENT, peer),
                         Acks.ALL,
-                        exchange.receivedNs() + request.timeoutMs() * 1_000_000L,
+                        receivedNs + request.timeoutMs() * 1_000_000L,
                         () -> {},
-                        result -> exchange.respond(answer(result)),
-                        log -> isUnchanged(exchange, log, request.condition(), batch)));
+                        result -> respond.accept(answer(result)),
+                        log -> isUnchanged(respond, log, request.condition(), batch)));
     }
 
-    private static @Nullable Rejected objection(Partition partition, ByteBuffer batch) {
+    private static @Nullable Rejected objection(
+            Partition partition, AppendCondition condition, ByteBuffer batch) {
+        if (isOfAnotherTopic(partition, condition)) {
+            return new Rejected(
+                    Rejection.UNKNOWN_TOPIC_ID,
+                    "partition %s does not belong to the topic with id %s"
+                            .formatted(partition.id(), condition.topicId()));
+        }
         if (batch.remaining() < BatchHeader.SIZE_BYTES) {
             return new Rejected(
                     Rejection.INVALID_RECORD, "no record was sent for partition " + partition.id());
@@ -96,9 +114,16 @@ final class AppendIfHandler implements ApiHandler {
                 : null;
     }
 
+    private static boolean isOfAnotherTopic(Partition partition, AppendCondition condition) {
+        return condition.topicId() != null && !condition.topicId().equals(partition.id().topicId());
+    }
+
     /** Answers where the record must not be appended. On the partition's loop. */
     private static boolean isUnchanged(
-            Exchange exchange, PartitionLog log, AppendCondition condition, ByteBuffer batch) {
+            Consumer<AppendIfResponse> respond,
+            PartitionLog log,
+            AppendCondition condition,
+            ByteBuffer batch) {
         if (condition.isRepeated() && hasAlready(log, batch)) {
             // The log takes it for a duplicate and tells where it is.
             return true;
@@ -106,11 +131,11 @@ final class AppendIfHandler implements ApiHandler {
         try {
             AppendOutcome obstacle = obstacle(log.view(), condition);
             if (obstacle != null) {
-                exchange.respond(AppendIfResponse.of(obstacle));
+                respond.accept(AppendIfResponse.of(obstacle));
             }
             return obstacle == null;
         } catch (IOException e) {
-            exchange.respond(
+            respond.accept(
                     refusal(
                             new Rejected(
                                     Rejection.KAFKA_STORAGE_ERROR,

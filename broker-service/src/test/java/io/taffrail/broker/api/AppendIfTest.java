@@ -21,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,6 +78,17 @@ class AppendIfTest {
 
         assertThat(outcome(ask(first.repeated(), batch))).isEqualTo(new Appended(0, -1));
         assertThat(endOffset()).isEqualTo(1);
+    }
+
+    @Test
+    void aConditionForADeletedTopicOfTheSameNameIsRejected() throws Exception {
+        var condition = new AppendCondition(utf8("a"), NONE, 0, false);
+
+        assertThat(ask(condition.inTopic(new UUID(7, 7)), batch("a", utf8("1"))).errorCode())
+                .isEqualTo(Errors.UNKNOWN_TOPIC_ID.code());
+        UUID topicId = broker.partition().id().topicId();
+        assertThat(outcome(ask(condition.inTopic(topicId), batch("a", utf8("1")))))
+                .isEqualTo(new Appended(0, -1));
     }
 
     @Test

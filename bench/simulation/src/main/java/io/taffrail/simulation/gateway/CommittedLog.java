@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 
 /**
  * The committed records of a log, by its markers alone: without the index of aborts or the read
@@ -22,9 +23,20 @@ final class CommittedLog {
 
     private CommittedLog() {}
 
+    /** Records whose value is a number. */
     static Map<Place, Long> of(int partition, LogView log) {
-        Map<Place, Long> committed = new HashMap<>();
-        Map<Long, Map<Place, Long>> open = new HashMap<>();
+        return of(
+                partition,
+                log,
+                record -> {
+                    ByteBuffer value = Objects.requireNonNull(record.value());
+                    return value.getLong(value.position());
+                });
+    }
+
+    static <T> Map<Place, T> of(int partition, LogView log, Function<BatchReader, T> content) {
+        Map<Place, T> committed = new HashMap<>();
+        Map<Long, Map<Place, T>> open = new HashMap<>();
         var header = new BatchHeader();
         try (var reader = new BatchReader(1 << 20, 1 << 20)) {
             for (long offset = 0; offset < log.endOffset(); offset = header.nextOffset()) {
@@ -36,22 +48,20 @@ final class CommittedLog {
                 slice.file().read(bytes, slice.position());
                 header.wrap(bytes.flip(), 0);
                 if (header.isControl()) {
-                    Map<Place, Long> ended = open.remove(header.producerId());
+                    Map<Place, T> ended = open.remove(header.producerId());
                     if (ended != null
                             && Objects.requireNonNull(TransactionMarker.in(bytes, 0)).isCommit()) {
                         committed.putAll(ended);
                     }
                     continue;
                 }
-                Map<Place, Long> target =
+                Map<Place, T> target =
                         header.isTransactional()
                                 ? open.computeIfAbsent(header.producerId(), _ -> new HashMap<>())
                                 : committed;
                 reader.open(bytes, 0);
                 while (reader.next()) {
-                    ByteBuffer value = Objects.requireNonNull(reader.value());
-                    target.put(
-                            new Place(partition, reader.offset()), value.getLong(value.position()));
+                    target.put(new Place(partition, reader.offset()), content.apply(reader));
                 }
             }
         } catch (IOException | CorruptBatchException e) {

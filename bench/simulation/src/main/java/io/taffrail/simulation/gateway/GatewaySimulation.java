@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Plain, keyed and transactional writes through two gateways to three brokers, from one seed, while
  * anything fails. Every acknowledged record is at its offset, none is stored twice or reported
- * missing, an invalid one fails alone, and a resumed stream has no gap.
+ * missing, an invalid one fails alone, a resumed stream has no gap, and a table is linearizable.
  */
 public final class GatewaySimulation {
 
@@ -67,7 +67,7 @@ public final class GatewaySimulation {
     private int nextAddress = FIRST_CLIENT;
 
     /** The acknowledged writes of each kind. */
-    public record Tally(long plain, long transactions, long keyed) {}
+    public record Tally(long plain, long transactions, long keyed, long conditional) {}
 
     public GatewaySimulation(long seed) {
         random = new Random(seed);
@@ -99,6 +99,13 @@ public final class GatewaySimulation {
         for (int p = 0; p < partitions; p++) {
             followers.add(new SimFollower(newClient(), this::anyGateway, p, streamed));
         }
+        var table =
+                new TableLoad(
+                        this::newClient,
+                        this::anyGateway,
+                        partitions,
+                        p -> leader(SimTableClient.TOPIC, p),
+                        random);
         long endNs = scheduler.nowNs() + (1_000 + random.nextInt(6_000)) * MS;
         strikeUntil(endNs, 100 + random.nextInt(1_500));
         await(
@@ -107,6 +114,9 @@ public final class GatewaySimulation {
 
         faults.heal();
         writers.forEach(SimWriter::stop);
+        table.stop();
+        await("the table to recover", table::isDone);
+        long conditional = table.check();
         await(
                 "all writes to end and be read",
                 () ->
@@ -129,7 +139,8 @@ public final class GatewaySimulation {
         return new Tally(
                 ledger.acknowledgedCount(Kind.PLAIN),
                 ledger.acknowledgedCount(Kind.TRANSACTION),
-                ledger.acknowledgedCount(Kind.KEYED));
+                ledger.acknowledgedCount(Kind.KEYED),
+                conditional);
     }
 
     private void startCluster() {
@@ -154,6 +165,7 @@ public final class GatewaySimulation {
                                         .count()
                                 == BROKERS + GATEWAYS);
         createTopic(TOPIC, partitions);
+        createTopic(SimTableClient.TOPIC, partitions);
         createTopic(CoordinatedTopics.TRANSACTION_STATE, 2);
         createTopic(IdempotencyTopic.NAME, IdempotencyTopic.PARTITIONS);
     }
@@ -171,7 +183,14 @@ public final class GatewaySimulation {
     }
 
     private void createTopic(String name, int count) {
-        var settings = Map.of("min.insync.replicas", "2", "segment.bytes", "1048576");
+        var settings =
+                Map.of(
+                        "min.insync.replicas",
+                        "2",
+                        "segment.bytes",
+                        "1048576",
+                        "retention.ms",
+                        "-1");
         world.controllers()
                 .propose(new CreateTopic(name, count, BROKERS, List.of(), settings), _ -> {});
         await(name, () -> world.controllers().image().topic(name) != null);
@@ -222,11 +241,15 @@ public final class GatewaySimulation {
     }
 
     private @Nullable PartitionView leader(int partition) {
+        return leader(TOPIC, partition);
+    }
+
+    private @Nullable PartitionView leader(String topic, int partition) {
         PartitionImage image =
-                Objects.requireNonNull(world.controllers().image().partition(TOPIC, partition));
+                Objects.requireNonNull(world.controllers().image().partition(topic, partition));
         BrokerLife life = image.hasLeader() ? world.broker(image.leader()).life() : null;
         Partitions all = life == null ? null : life.partitions();
-        Partition found = all == null ? null : all.find(TOPIC, partition);
+        Partition found = all == null ? null : all.find(topic, partition);
         PartitionView view = found == null ? null : found.view();
         return view != null && view.isLeader() && view.leaderEpoch() == image.leaderEpoch()
                 ? view

@@ -54,6 +54,7 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
     final SimClusterClient client;
     final TransactionPool transactions;
     final IdempotentWrites keyed;
+    final SimTables tables;
 
     private final SimLink link;
     private final LongSupplier producerIds;
@@ -115,6 +116,7 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
                             respond -> to.shards.submit(write).thenAccept(respond));
                 };
         keyed = new IdempotentWrites(ports, this, this, shards, others, id);
+        tables = new SimTables(this, calls, deliveryMs);
         process.after(0, this::followMetadata);
     }
 

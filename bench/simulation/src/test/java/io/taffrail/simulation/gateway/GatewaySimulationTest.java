@@ -41,6 +41,11 @@ class GatewaySimulationTest {
         "an invalid record fails its whole batch, kernel.fault.Rejection, isInvalidBatch, NOTHING",
         "an empty fetch means that there is no record, gateway.link.ReadCursor, isAtEnd, TRUE",
         "keys are forgotten in a restart, gateway.idempotency.KeyShard, load, NOTHING",
+        "a table responds before it has read the log, gateway.table.TopicTable, endOf, NOTHING",
+        "a number overwrites the text with its bytes, gateway.filter.KeyBytes, isText, NOTHING",
+        "a table with many keys is rejected, gateway.table.PartitionTable, grow, NOTHING",
+        "the leader ignores a condition, broker.api.AppendIfHandler, isUnchanged, TRUE",
+        "a retry fails on its own record, broker.api.AppendIfHandler, hasAlready, NOTHING",
     })
     void findsAPlantedBug(String what, String className, String method, Behaviour behaviour)
             throws Exception {
@@ -62,6 +67,7 @@ class GatewaySimulationTest {
         }
         assertThat(tallies)
                 .anyMatch(
-                        each -> each.plain() > 20 && each.transactions() > 10 && each.keyed() > 10);
+                        each -> each.plain() > 20 && each.transactions() > 10 && each.keyed() > 10)
+                .anyMatch(each -> each.conditional() > 10);
     }
 }

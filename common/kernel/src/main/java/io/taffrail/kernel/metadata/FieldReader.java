@@ -101,6 +101,11 @@ public final class FieldReader {
         return values;
     }
 
+    /** Whether an optional last field follows. */
+    public boolean hasMore() {
+        return in.hasRemaining();
+    }
+
     /** Refuses bytes after the last field: they mean that writer and reader disagree. */
     public void end() {
         if (in.hasRemaining()) {

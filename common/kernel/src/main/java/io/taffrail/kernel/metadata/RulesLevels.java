@@ -39,6 +39,9 @@ public record RulesLevels(short min, short max) {
     /** The level from which {@link StateTopics} need no override to forbid unclean elections. */
     public static final short CLEAN_STATE_ELECTIONS = 6;
 
+    /** From this level on, a conditional append may name its topic by id. */
+    public static final short TOPIC_ID_IN_APPEND_IF = 6;
+
     public boolean include(short level) {
         return level >= min && level <= max;
     }

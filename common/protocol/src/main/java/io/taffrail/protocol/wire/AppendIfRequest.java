@@ -7,7 +7,7 @@ import org.apache.kafka.common.protocol.Message;
 /**
  * Has a leader append a batch, with acks=all, under an {@link AppendCondition}. Version 0: topic,
  * partition, how long it may wait for its followers in milliseconds, the condition's fields in
- * order, and the batch.
+ * order, the batch, and optionally the topic id.
  */
 public final class AppendIfRequest extends FieldMessage {
 
@@ -67,6 +67,9 @@ public final class AppendIfRequest extends FieldMessage {
         out.bool(condition.isRepeated());
         out.bool(condition.isOfWholeLog());
         out.bytes(batch);
+        if (condition.topicId() != null) {
+            out.uuid(condition.topicId());
+        }
     }
 
     @Override
@@ -74,8 +77,13 @@ public final class AppendIfRequest extends FieldMessage {
         topic = in.text();
         partition = in.integer();
         timeoutMs = in.integer();
-        condition = new AppendCondition(in.bytes(), in.number(), in.number(), in.bool(), in.bool());
+        condition =
+                new AppendCondition(
+                        in.bytes(), in.number(), in.number(), in.bool(), in.bool(), null);
         batch = in.bytes();
+        if (in.hasMore()) {
+            condition = condition.inTopic(in.uuid());
+        }
     }
 
     @Override

@@ -36,6 +36,7 @@ import io.taffrail.gateway.ws.OpenSockets;
 import io.taffrail.gateway.ws.SocketServices;
 import io.taffrail.gateway.ws.SocketServlet;
 import io.taffrail.gateway.ws.SocketUpgrades;
+import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.service.WebServerTls;
 import java.util.Objects;
 import java.util.UUID;
@@ -145,7 +146,9 @@ class RecordsConfiguration {
             ConditionalWriter writer,
             ClusterAdmin admin,
             GatewayTime time) {
-        var producer = new ConditionalProducer(writer, admin, config.producer(), time.clock());
+        var producer =
+                new ConditionalProducer(
+                        writer, metadata, admin, config.producer(), time.clock(), Scheduler.SYSTEM);
         metadata.listen(image -> producer.keepOnly(topic -> image.topic(topic) != null));
         return producer;
     }
@@ -160,11 +163,16 @@ class RecordsConfiguration {
     Tables tables(
             GatewayConfig config,
             ClusterMetadata metadata,
-            SharedFetches fetches,
+            PartitionReader reader,
             TopicDirectory topics,
             GatewayTime time) {
         return new Tables(
-                metadata, fetches, topics::isCompacted, config.tableSpace(), time.clock());
+                metadata,
+                reader,
+                topics::isCompacted,
+                config.tableSpace(),
+                time.clock(),
+                Scheduler.SYSTEM);
     }
 
     @Bean

@@ -2,6 +2,7 @@ package io.taffrail.gateway.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.FutureTask;
 import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.TopicPartition;
@@ -314,14 +315,18 @@ class TableDoorTest {
                 .produce(new TopicPartition("long", 0), writer.build(), Acks.ALL, 1_000)
                 .join();
         gateway.cluster().holdFetches();
+        var ambiguous = new FutureTask<>(() -> put("long/table/5", "3"));
         try {
             assertThat(put("long/table/row", "1").statusCode()).isEqualTo(200);
             assertThat(put("long/table/5?key_format=long", "2").statusCode()).isEqualTo(200);
+            Thread.startVirtualThread(ambiguous);
         } finally {
             gateway.cluster().releaseFetches();
         }
         assertThat(value("long/table/row")).isEqualTo("1");
-        assertThat(value("long/table/5")).isEqualTo("2");
+        // Only the table knows that this key is a long.
+        assertThat(ambiguous.get().statusCode()).isEqualTo(200);
+        assertThat(value("long/table/5?key_format=long")).isEqualTo("3");
     }
 
     private static void write(TopicPartition partition, byte[] key, String value, long timeMs) {

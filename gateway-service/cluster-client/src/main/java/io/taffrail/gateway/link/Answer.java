@@ -2,6 +2,8 @@ package io.taffrail.gateway.link;
 
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -25,6 +27,20 @@ public sealed interface Answer<T> {
 
     static <T> Answer<T> refused(Rejection reason, String message) {
         return new Refused<>(new Rejected(reason, message));
+    }
+
+    /** All values, or one of the rejections. */
+    static <K, T> Answer<Map<K, T>> all(Map<K, Answer<T>> answers) {
+        Map<K, T> values = new LinkedHashMap<>();
+        for (var each : answers.entrySet()) {
+            switch (each.getValue()) {
+                case Given<T>(T value) -> values.put(each.getKey(), value);
+                case Refused<T>(Rejected why) -> {
+                    return refused(why);
+                }
+            }
+        }
+        return of(values);
     }
 
     default <R> Answer<R> map(Function<T, R> change) {

@@ -22,7 +22,7 @@ public record KeyLookup(List<TableRecord> records, Map<TopicPartition, TablePart
     }
 
     /** The same lookup with only the records that have one of these keys. */
-    public KeyLookup only(List<byte[]> keys) {
+    KeyLookup only(List<byte[]> keys) {
         return new KeyLookup(
                 records.stream()
                         .filter(each ->

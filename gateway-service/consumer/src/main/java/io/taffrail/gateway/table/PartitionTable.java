@@ -2,36 +2,37 @@ package io.taffrail.gateway.table;
 
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.keys.KeyIndex;
-import io.taffrail.gateway.stream.FetchedChunk;
-import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.gateway.link.Read;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.KeyHash;
 import java.nio.ByteBuffer;
-import java.util.concurrent.TimeUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 
 /**
  * The latest records of one partition, as far as it has been read. One thread reads, any thread
- * asks and waits. The index has a lock, and the position another one, which is never held for long.
+ * looks up. The index has a lock, and the waiters another one, which is never held for long.
  */
 final class PartitionTable {
 
     private final LongPredicate hasRoom;
-    private final Clock clock;
     private final KeyIndex index;
 
-    private final Object progress = new Object();
+    private final List<Waiter> waiters = new ArrayList<>();
     private volatile long position;
     private volatile boolean isOver;
+
+    private record Waiter(long offset, CompletableFuture<Boolean> reached) {}
 
     /**
      * @param hasRoom takes that much more memory, or less for a negative number, if there is any
      */
-    PartitionTable(LongPredicate hasRoom, IndexSpace space, Clock clock) {
+    PartitionTable(LongPredicate hasRoom, IndexSpace space) {
         this.index = new KeyIndex(space);
         this.hasRoom = hasRoom;
-        this.clock = clock;
         var _ = hasRoom.test(index.memoryBytes());
     }
 
@@ -40,22 +41,21 @@ final class PartitionTable {
      *
      * @return false when there is no memory for its keys
      */
-    synchronized boolean take(FetchedChunk chunk) throws CorruptBatchException {
-        if (chunk.nextOffset() <= position) {
-            // The same chunk is offered a part at a time.
+    synchronized boolean take(Read.Records records) throws CorruptBatchException {
+        if (isOver) {
             return true;
         }
         boolean[] fits = {true};
-        chunk.walk((_, record) -> fits[0] = fits[0] && take(record));
+        records.forEach(record -> fits[0] = take(record));
         if (fits[0]) {
-            readUpTo(chunk.nextOffset());
+            readUpTo(records.nextOffset());
         }
         return fits[0];
     }
 
     private boolean take(BatchReader record) {
         ByteBuffer key = record.key();
-        if (key == null || record.offset() < position) {
+        if (key == null) {
             return true;
         }
         KeyHash hash = KeyHash.of(key);
@@ -88,47 +88,46 @@ final class PartitionTable {
         }
     }
 
-    /** There is nothing before that offset that it does not have. */
-    void readUpTo(long offset) {
-        if (offset > position) {
-            synchronized (progress) {
-                position = offset;
-                progress.notifyAll();
-            }
-        }
+    private void readUpTo(long offset) {
+        position = offset;
+        wake();
     }
 
-    /**
-     * Streams that began with this table may still look up keys. On the reading thread, when it
-     * ends.
-     */
+    /** Streams that began with this table may still look up keys. Call it after {@link #end}. */
     synchronized void retire() {
         index.retire();
     }
 
-    /** It is read no more: callers that wait get what there is. */
+    /** It is no longer read, so nothing waits any longer. */
     void end() {
-        synchronized (progress) {
-            isOver = true;
-            progress.notifyAll();
-        }
+        isOver = true;
+        wake();
     }
 
-    /**
-     * Waits until everything before the offset has been read.
-     *
-     * @param deadlineNs on the clock's stopwatch
-     * @return the offset up to which it has been read by then, which may be lower
-     */
-    long await(long offset, long deadlineNs) throws InterruptedException {
-        synchronized (progress) {
-            long leftNs = deadlineNs - clock.nanoTime();
-            while (position < offset && !isOver && leftNs > 0) {
-                TimeUnit.NANOSECONDS.timedWait(progress, leftNs);
-                leftNs = deadlineNs - clock.nanoTime();
+    /** Completes when everything before the offset has been read, or the table has ended. */
+    CompletableFuture<Boolean> reach(long offset) {
+        var reached = new CompletableFuture<Boolean>();
+        synchronized (waiters) {
+            if (isDue(offset)) {
+                reached.complete(true);
+            } else {
+                waiters.removeIf(each -> each.reached().isDone());
+                waiters.add(new Waiter(offset, reached));
             }
-            return position;
         }
+        return reached;
+    }
+
+    private boolean isDue(long offset) {
+        return isOver || position >= offset;
+    }
+
+    private void wake() {
+        List<Waiter> due = new ArrayList<>();
+        synchronized (waiters) {
+            waiters.removeIf(each -> isDue(each.offset()) && due.add(each));
+        }
+        due.forEach(each -> each.reached().complete(true));
     }
 
     long position() {

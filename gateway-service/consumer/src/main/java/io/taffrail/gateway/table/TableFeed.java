@@ -1,79 +1,111 @@
 package io.taffrail.gateway.table;
 
+import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.stream.EncodedRecords;
-import io.taffrail.gateway.stream.FetchedChunk;
-import io.taffrail.gateway.stream.RecordSink;
-import io.taffrail.gateway.stream.Subscription;
-import io.taffrail.gateway.stream.Subscription.Cursor;
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.runtime.Backoff;
+import io.taffrail.kernel.runtime.Scheduler;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * Fills a table with what its subscription brings. The subscription begins with the oldest record
- * and deals with leaders that move and partitions that are added. On its thread.
- */
-final class TableFeed implements RecordSink {
+/** Reads partitions into a table, from their oldest record until the table ends. Any thread. */
+final class TableFeed {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TableFeed.class);
+    private static final Backoff BACKOFF = new Backoff(10, 200);
+    private static final int WAIT_MS = 5_000;
+
+    /** Small, because all partitions may receive records at once. */
+    private static final int POLL_BYTES = 16 << 10;
+
+    private static final int CATCH_UP_BYTES = 1 << 20;
 
     private final TopicTable table;
-    private final Subscription subscription;
+    private final PartitionReader reader;
+    private final Scheduler scheduler;
+    private CompletableFuture<?> lastCatchUp = CompletableFuture.completedFuture(true);
 
-    TableFeed(TopicTable table, Subscription subscription) {
+    TableFeed(TopicTable table, PartitionReader reader, Scheduler scheduler) {
         this.table = table;
-        this.subscription = subscription;
+        this.reader = reader;
+        this.scheduler = scheduler;
     }
 
-    @Override
-    public int records(
-            FetchedChunk chunk, EncodedRecords records, int from, int to, Subscription resume) {
-        table.take(chunk);
-        return to;
+    /** Starts to read a partition. Call it once for each. */
+    void follow(TopicPartition partition) {
+        catchUp(partition, 0);
     }
 
-    @Override
-    public boolean hasRoom() {
-        followPositions();
-        return true;
+    /** Partitions that are behind take turns, so that a table holds one large fetch at a time. */
+    private synchronized void catchUp(TopicPartition partition, int failures) {
+        lastCatchUp =
+                lastCatchUp.thenComposeAsync(
+                        _ -> read(partition, CATCH_UP_BYTES, 0, failures), scheduler);
     }
 
-    @Override
-    public void flush() {
-        followPositions();
+    private void poll(TopicPartition partition) {
+        var _ = read(partition, POLL_BYTES, WAIT_MS, 0);
     }
 
-    /** Positions also pass offsets that have no records. */
-    private void followPositions() {
-        for (Cursor cursor : subscription.cursors()) {
-            table.partition(cursor.partition()).readUpTo(cursor.position());
+    private CompletableFuture<Void> read(
+            TopicPartition partition, int maxBytes, int maxWaitMs, int failures) {
+        if (table.isEnded()) {
+            return CompletableFuture.allOf();
+        }
+        return new ReadCursor(reader, partition, table.partition(partition).position())
+                .read(maxBytes, maxWaitMs)
+                .thenAcceptAsync(read -> onRead(partition, read, failures), scheduler)
+                .exceptionally(e -> {
+                    LOG.error("cannot read {} into its table", partition, e);
+                    table.fail(new Rejected(Rejection.UNKNOWN_SERVER_ERROR, e.toString()));
+                    return null;
+                });
+    }
+
+    private void onRead(TopicPartition partition, Read read, int failures) {
+        switch (read) {
+            case Read.Records records -> {
+                table.take(records);
+                if (records.nextOffset() < records.fetched().endOffset()) {
+                    catchUp(partition, 0);
+                } else {
+                    poll(partition);
+                }
+            }
+            case Read.CaughtUp _ -> poll(partition);
+            case Read.OutOfRange _ -> restart(partition, failures);
+            case Read.Failure failure -> onFailure(partition, failure.why(), failures);
         }
     }
 
-    @Override
-    public void reset(TopicPartition partition, long fromOffset, long toOffset) {
-        table.partition(partition).restartAt(toOffset);
+    private void restart(TopicPartition partition, int failures) {
+        reader.offset(partition, PartitionReader.EARLIEST)
+                .thenAcceptAsync(
+                        response ->
+                                response.accept(
+                                        start -> {
+                                            table.partition(partition).restartAt(start);
+                                            retry(partition, failures + 1);
+                                        },
+                                        why -> onFailure(partition, why, failures)),
+                        scheduler);
     }
 
-    @Override
-    public void refused(Rejected rejected) {
-        table.fail(rejected);
+    private void onFailure(TopicPartition partition, Rejected why, int failures) {
+        if (Read.isRetriable(why)) {
+            retry(partition, failures + 1);
+        } else {
+            table.fail(why);
+        }
     }
 
-    @Override
-    public void moved(Subscription resume) {}
-
-    @Override
-    public void caughtUp() {}
-
-    @Override
-    public void skipped(TopicPartition partition, long count) {}
-
-    @Override
-    public void tooSlow() {}
-
-    @Override
-    public void idle() {}
-
-    @Override
-    public boolean hasSignsOfLife() {
-        return false;
+    private void retry(TopicPartition partition, int failures) {
+        scheduler
+                .completeAfter(BACKOFF.delayMs(failures), new CompletableFuture<>(), true)
+                .thenRun(() -> catchUp(partition, failures));
     }
 }

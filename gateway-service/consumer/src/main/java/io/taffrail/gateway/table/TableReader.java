@@ -11,20 +11,19 @@ import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Backoff;
+import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the latest record of a key: the table has its offset, and the log the record. It waits, so
- * it belongs on a virtual thread.
- */
+/** Finds the latest record of a key: the table has its offset, and the log the record. */
 public final class TableReader {
 
     /** A batch comes whole, however little is asked for. */
@@ -36,15 +35,22 @@ public final class TableReader {
     private final Tables tables;
     private final PartitionReader reader;
     private final KnownSchemas schemas;
+    private final Scheduler scheduler;
     private final Isolation isolation;
 
     /** For committed records. */
-    public TableReader(Tables tables, PartitionReader reader, KnownSchemas schemas) {
-        this(tables, reader, schemas, Isolation.COMMITTED);
+    public TableReader(
+            Tables tables, PartitionReader reader, KnownSchemas schemas, Scheduler scheduler) {
+        this(tables, reader, schemas, scheduler, Isolation.COMMITTED);
     }
 
     private TableReader(
-            Tables tables, PartitionReader reader, KnownSchemas schemas, Isolation isolation) {
+            Tables tables,
+            PartitionReader reader,
+            KnownSchemas schemas,
+            Scheduler scheduler,
+            Isolation isolation) {
+        this.scheduler = scheduler;
         this.schemas = schemas;
         this.tables = tables;
         this.reader = reader.of(isolation);
@@ -53,11 +59,13 @@ public final class TableReader {
 
     /** The same with what that isolation sees. */
     public TableReader of(Isolation other) {
-        return other == isolation ? this : new TableReader(tables, reader, schemas, other);
+        return other == isolation
+                ? this
+                : new TableReader(tables, reader, schemas, scheduler, other);
     }
 
     /** Whether {@link #find} would wait for a long log to be read, or fail for its many keys. */
-    public boolean isUnavailable(TopicImage topic) {
+    public CompletableFuture<Boolean> isUnavailable(String topic) {
         return tables.isUnavailable(topic, isolation);
     }
 
@@ -66,56 +74,76 @@ public final class TableReader {
 
     /**
      * @param partitions all of the topic
-     * @param keys the forms that the key may have in the log
      * @param atLeast offsets up to which to look, beyond the ends that the leaders name
      */
-    public Answer<KeyLookup> find(
-            List<TopicPartition> partitions, List<byte[]> keys, Map<TopicPartition, Long> atLeast) {
-        String topic = partitions.getFirst().topic();
-        for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
-            UUID topicId = tables.topicId(topic);
-            Answer<Map<TopicPartition, TablePart>> opened =
-                    tables.open(partitions, atLeast, isolation);
-            if (!(opened instanceof Answer.Given<Map<TopicPartition, TablePart>>(var parts))) {
-                return opened.map(_ -> new KeyLookup(List.of(), Map.of()));
-            }
-            if (topicId == null) {
-                continue;
-            }
-            List<TableRecord> records = new ArrayList<>();
-            Rejected obstacle = null;
-            boolean isOfNow = true;
-            for (Place place : places(topicId, parts, keys)) {
-                switch (read(place)) {
-                    case Answer.Given<Found>(Found found) -> {
-                        isOfNow &= found.isExpected();
-                        if (found.record() != null) {
-                            records.add(found.record());
-                        }
-                    }
-                    case Answer.Refused<Found>(Rejected rejected) -> obstacle = rejected;
-                }
-            }
-            // Fetches name the topic, which may have been recreated meanwhile.
-            if (obstacle == null && isOfNow && topicId.equals(tables.topicId(topic))) {
-                records.sort(TableRecord.BY_TIME.reversed());
-                return Answer.of(new KeyLookup(records, parts));
-            }
-            if (obstacle == null) {
-                // Compaction has removed a record that has a successor by now, or the log has lost
-                // what the table knows.
-                if (attempt > 1) {
-                    tables.discard(topic);
-                }
-            } else if (attempt == ATTEMPTS_MAX || !Read.isRetriable(obstacle)) {
-                return Answer.refused(obstacle);
-            } else {
-                reader.sleeper().sleep(BACKOFF.delayMs(attempt));
-            }
+    public CompletableFuture<Answer<KeyLookup>> find(
+            List<TopicPartition> partitions, TableKey key, Map<TopicPartition, Long> atLeast) {
+        return new Lookup(partitions, key, atLeast).attempt();
+    }
+
+    /** The attempts of one lookup, one after the other. */
+    private final class Lookup {
+
+        private final String topic;
+        private final List<TopicPartition> partitions;
+        private final TableKey key;
+        private final Map<TopicPartition, Long> atLeast;
+        private int attempts;
+
+        Lookup(List<TopicPartition> partitions, TableKey key, Map<TopicPartition, Long> atLeast) {
+            this.topic = partitions.getFirst().topic();
+            this.partitions = partitions;
+            this.key = key;
+            this.atLeast = atLeast;
         }
-        return Answer.refused(
-                Rejection.LEADER_NOT_AVAILABLE,
-                "the record changes faster than it can be read: try again");
+
+        CompletableFuture<Answer<KeyLookup>> attempt() {
+            if (++attempts > ATTEMPTS_MAX) {
+                return CompletableFuture.completedFuture(
+                        Answer.refused(
+                                Rejection.LEADER_NOT_AVAILABLE,
+                                "the record changes faster than it can be read: try again"));
+            }
+            UUID topicId = tables.topicId(topic);
+            return tables.now(partitions, atLeast, isolation)
+                    .thenCompose(opened ->
+                            opened.thenRequest(
+                                    parts -> topicId == null ? attempt() : read(topicId, parts)));
+        }
+
+        private CompletableFuture<Answer<KeyLookup>> read(
+                UUID topicId, Map<TopicPartition, TablePart> parts) {
+            return readAll(places(topicId, parts, key.candidates()))
+                    .thenCompose(response ->
+                            response.fold(found -> onRead(topicId, parts, found), this::onFailure));
+        }
+
+        private CompletableFuture<Answer<KeyLookup>> onRead(
+                UUID topicId, Map<TopicPartition, TablePart> parts, List<Found> found) {
+            // Fetches name the topic, which may have been recreated meanwhile.
+            if (found.stream().allMatch(Found::isExpected)
+                    && topicId.equals(tables.topicId(topic))) {
+                List<TableRecord> records =
+                        found.stream()
+                                .flatMap(each -> Stream.ofNullable(each.record()))
+                                .sorted(TableRecord.BY_TIME.reversed())
+                                .toList();
+                return CompletableFuture.completedFuture(
+                        Answer.of(key.choose(new KeyLookup(records, parts))));
+            }
+            // Compaction has removed a record that has a successor by now, or the log has lost
+            // what the table knows.
+            if (attempts > 1) {
+                tables.discard(topic);
+            }
+            return attempt();
+        }
+
+        private CompletableFuture<Answer<KeyLookup>> onFailure(Rejected why) {
+            return attempts < ATTEMPTS_MAX && Read.isRetriable(why)
+                    ? scheduler.after(BACKOFF.delayMs(attempts), this::attempt)
+                    : CompletableFuture.completedFuture(Answer.refused(why));
+        }
     }
 
     private static List<Place> places(
@@ -139,9 +167,30 @@ public final class TableReader {
      */
     private record Found(@Nullable TableRecord record, boolean isExpected) {}
 
-    private Answer<Found> read(Place place) {
-        var cursor = new ReadCursor(reader, place.partition(), place.offset());
-        return switch (cursor.read(FETCH_BYTES, 0).join()) {
+    /** One after the other: a key rarely has more than one place. */
+    private CompletableFuture<Answer<List<Found>>> readAll(List<Place> places) {
+        CompletableFuture<Answer<List<Found>>> all =
+                CompletableFuture.completedFuture(Answer.of(List.of()));
+        for (Place place : places) {
+            all = all.thenCompose(before -> before.thenRequest(found -> readNext(found, place)));
+        }
+        return all;
+    }
+
+    private CompletableFuture<Answer<List<Found>>> readNext(List<Found> before, Place place) {
+        return new ReadCursor(reader, place.partition(), place.offset())
+                .read(FETCH_BYTES, 0)
+                .thenApplyAsync(
+                        read ->
+                                found(place, read)
+                                        .map(next ->
+                                                Stream.concat(before.stream(), Stream.of(next))
+                                                        .toList()),
+                        scheduler);
+    }
+
+    private Answer<Found> found(Place place, Read read) {
+        return switch (read) {
             case Read.Records records -> read(place, records);
             case Read.CaughtUp _ -> Answer.of(new Found(null, false));
             // Retention has deleted it, as with cleanup.policy=compact,delete.

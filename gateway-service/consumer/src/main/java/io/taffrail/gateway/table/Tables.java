@@ -1,61 +1,47 @@
 package io.taffrail.gateway.table;
 
-import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.access.ReadRight;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.Isolation;
+import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.stream.Credit;
-import io.taffrail.gateway.stream.Encoding;
-import io.taffrail.gateway.stream.Framing;
-import io.taffrail.gateway.stream.OnReset;
-import io.taffrail.gateway.stream.OnSlow;
-import io.taffrail.gateway.stream.Positions;
-import io.taffrail.gateway.stream.SharedFetches;
-import io.taffrail.gateway.stream.StartPosition;
-import io.taffrail.gateway.stream.SubscribeOptions;
-import io.taffrail.gateway.stream.Subscription;
-import io.taffrail.gateway.stream.SubscriptionRunner;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.gateway.stream.TableSource;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.Scheduler;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The tables of this gateway, and the memory that they share. A table is made when its topic is
- * first asked for. Any thread; callers wait, so their threads should be virtual.
+ * first requested. Any thread.
  */
 public final class Tables implements TableSource, AutoCloseable {
 
     private static final long WAIT_MS = 10_000;
-    private static final long RETRY_NS = 100_000_000L;
+    private static final long RETRY_MS = 100;
 
     /** After so many seconds without use a table makes room for another one. */
     private static final int SPARE_TICKS = 10;
 
-    /** A table takes all records of a fetch at once. */
-    private static final int BATCH_MAX = 1 << 30;
-
     private final ClusterMetadata metadata;
-    private final SharedFetches fetches;
+    private final PartitionReader reader;
     private final Predicate<String> isCompacted;
     private final TableMemory memory;
     private final IndexSpace space;
     private final Clock clock;
-    private final long waitMs;
+    private final Scheduler scheduler;
     private final TopicTable.Room room = new SharedRoom();
     private final Map<Name, TopicTable> tables = new HashMap<>();
 
@@ -64,109 +50,76 @@ public final class Tables implements TableSource, AutoCloseable {
 
     /**
      * @param isCompacted whether the topic of that name keeps the latest record of each key
-     * @param bytesMax what all tables may take together
+     * @param space for the indexes of all tables together
      */
     public Tables(
             ClusterMetadata metadata,
-            SharedFetches fetches,
-            Predicate<String> isCompacted,
-            long bytesMax,
-            Clock clock) {
-        this(metadata, fetches, isCompacted, IndexSpace.onHeap(bytesMax), clock);
-    }
-
-    public Tables(
-            ClusterMetadata metadata,
-            SharedFetches fetches,
-            Predicate<String> isCompacted,
-            IndexSpace space,
-            Clock clock) {
-        this(metadata, fetches, isCompacted, space, clock, WAIT_MS);
-    }
-
-    /**
-     * @param waitMs how long a call waits for a table that is being read
-     */
-    Tables(
-            ClusterMetadata metadata,
-            SharedFetches fetches,
+            PartitionReader reader,
             Predicate<String> isCompacted,
             IndexSpace space,
             Clock clock,
-            long waitMs) {
+            Scheduler scheduler) {
         this.space = space;
         this.metadata = metadata;
-        this.fetches = fetches;
+        this.reader = reader;
         this.isCompacted = isCompacted;
         this.memory = new TableMemory(space.bytesMax());
         this.clock = clock;
-        this.waitMs = waitMs;
+        this.scheduler = scheduler;
     }
 
-    /** The tables of committed records. */
-    public Answer<Map<TopicPartition, TablePart>> open(List<TopicPartition> partitions) {
-        return open(partitions, Isolation.COMMITTED);
-    }
-
+    /** Blocks, so it belongs on a virtual thread. */
     @Override
     public Answer<Map<TopicPartition, TablePart>> open(
             List<TopicPartition> partitions, Isolation isolation) {
-        return open(partitions, Map.of(), isolation);
-    }
-
-    /**
-     * @param atLeast offsets that the tables must reach, beyond the ends that the leaders name
-     */
-    public Answer<Map<TopicPartition, TablePart>> open(
-            List<TopicPartition> partitions,
-            Map<TopicPartition, Long> atLeast,
-            Isolation isolation) {
         Map<String, List<TopicPartition>> byTopic = new LinkedHashMap<>();
         partitions.forEach(
                 each -> byTopic.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(each));
         Map<TopicPartition, TablePart> all = new HashMap<>();
-        long deadlineNs = clock.nanoTime() + 1_000_000L * waitMs;
+        long deadlineNs = deadlineNs();
         for (var topic : byTopic.entrySet()) {
-            try {
-                var name = new Name(topic.getKey(), isolation);
-                switch (open(name, topic.getValue(), atLeast, deadlineNs)) {
-                    case Answer.Given<Map<TopicPartition, TablePart>> given ->
-                            all.putAll(given.value());
-                    case Answer.Refused<Map<TopicPartition, TablePart>> refused -> {
-                        return refused;
-                    }
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return Answer.refused(Rejection.BROKER_NOT_AVAILABLE, "the gateway stops");
+            var name = new Name(topic.getKey(), isolation);
+            var opened = now(name, topic.getValue(), Map.of(), deadlineNs).join();
+            if (!(opened instanceof Answer.Given<Map<TopicPartition, TablePart>>(var parts))) {
+                return opened;
             }
+            all.putAll(parts);
         }
         return Answer.of(all);
     }
 
-    private Answer<Map<TopicPartition, TablePart>> open(
+    /**
+     * The tables with everything that was written before the call.
+     *
+     * @param partitions of one topic
+     * @param atLeast offsets that the tables must reach, beyond the ends that the leaders name
+     */
+    CompletableFuture<Answer<Map<TopicPartition, TablePart>>> now(
+            List<TopicPartition> partitions,
+            Map<TopicPartition, Long> atLeast,
+            Isolation isolation) {
+        var name = new Name(partitions.getFirst().topic(), isolation);
+        return now(name, partitions, atLeast, deadlineNs());
+    }
+
+    private CompletableFuture<Answer<Map<TopicPartition, TablePart>>> now(
             Name name,
             List<TopicPartition> partitions,
             Map<TopicPartition, Long> atLeast,
-            long deadlineNs)
-            throws InterruptedException {
-        while (true) {
-            Answer<TopicImage> found = metadata.topic(name.topic());
-            if (!(found instanceof Answer.Given<TopicImage>(TopicImage topic))) {
-                return found.map(_ -> Map.of());
-            }
-            if (!isCompacted.test(name.topic())) {
-                return Answer.refused(notCompacted(name.topic()));
-            }
-            TopicTable table = tableOf(name, topic);
-            Answer<Map<TopicPartition, TablePart>> answer =
-                    table.now(partitions, atLeast, deadlineNs);
-            boolean mayBeOther = table.isOver() && isNotKnownYet(answer);
-            if (!mayBeOther || clock.nanoTime() - deadlineNs >= 0) {
-                return answer;
-            }
-            LockSupport.parkNanos(RETRY_NS);
-        }
+            long deadlineNs) {
+        Answer<TopicTable> found = tableOf(name);
+        return found.thenRequest(table -> table.now(partitions, atLeast, deadlineNs))
+                .thenCompose(answer ->
+                        found.fold(TopicTable::isOver, _ -> false)
+                                        && isNotKnownYet(answer)
+                                        && clock.nanoTime() - deadlineNs < 0
+                                ? scheduler.after(
+                                        RETRY_MS, () -> now(name, partitions, atLeast, deadlineNs))
+                                : CompletableFuture.completedFuture(answer));
+    }
+
+    private long deadlineNs() {
+        return clock.nanoTime() + 1_000_000L * WAIT_MS;
     }
 
     /** Whether another table may have no such end: brokers hear of a new topic a moment later. */
@@ -179,11 +132,11 @@ public final class Tables implements TableSource, AutoCloseable {
     }
 
     /** Starts to read the table, if the topic is one, and does not wait for it. */
-    boolean isUnavailable(TopicImage topic, Isolation isolation) {
-        return isCompacted.test(topic.name())
-                && topic.id().equals(topicId(topic.name()))
-                && tableOf(new Name(topic.name(), isolation), topic)
-                        .isUnavailable(clock.nanoTime() + 1_000_000L * waitMs);
+    CompletableFuture<Boolean> isUnavailable(String topic, Isolation isolation) {
+        return tableOf(new Name(topic, isolation))
+                .fold(
+                        table -> table.isUnavailable(deadlineNs()),
+                        _ -> CompletableFuture.completedFuture(false));
     }
 
     @Nullable UUID topicId(String topic) {
@@ -204,6 +157,14 @@ public final class Tables implements TableSource, AutoCloseable {
                         + " is not compacted, so it is no table: set cleanup.policy=compact on it");
     }
 
+    private Answer<TopicTable> tableOf(Name name) {
+        return metadata.topic(name.topic())
+                .flatMap(topic ->
+                        isCompacted.test(name.topic())
+                                ? Answer.of(tableOf(name, topic))
+                                : Answer.refused(notCompacted(name.topic())));
+    }
+
     private TopicTable tableOf(Name name, TopicImage topic) {
         TopicTable known;
         TopicTable next;
@@ -218,18 +179,17 @@ public final class Tables implements TableSource, AutoCloseable {
         if (known != null) {
             end(known);
         }
-        fill(next, topic, name.isolation());
         return next;
     }
 
     private TopicTable newTable(TopicImage topic, Isolation isolation) {
-        var positions = new Positions(fetches.reader(isolation));
         return new TopicTable(
-                topic.id(),
-                topic.name(),
+                topic,
+                () -> partitions(topic.name()),
                 room,
-                () -> positions.resolve(new StartPosition.Latest(), partitions(topic.name())),
-                clock);
+                reader.of(isolation),
+                clock,
+                scheduler);
     }
 
     /** As many as there are at the time of the call. */
@@ -240,39 +200,6 @@ public final class Tables implements TableSource, AutoCloseable {
                 : image.partitions().stream()
                         .map(each -> new TopicPartition(topic, each.partition()))
                         .toList();
-    }
-
-    private void fill(TopicTable table, TopicImage topic, Isolation isolation) {
-        var options =
-                new SubscribeOptions(
-                        new ReadRight(CallerAccess.unlimited(), List.of(topic.name()), null),
-                        List.of(),
-                        new StartPosition.Earliest(),
-                        Encoding.auto(Framing.BATCHES),
-                        null,
-                        OnSlow.BLOCK,
-                        OnReset.EARLIEST,
-                        BATCH_MAX,
-                        SubscribeOptions.NO_LIMIT,
-                        isolation);
-        Map<TopicPartition, Long> positions = new LinkedHashMap<>();
-        partitions(topic.name()).forEach(each -> positions.put(each, 0L));
-        var subscription =
-                new Subscription(positions, Credit.unlimited(), SubscribeOptions.NO_LIMIT);
-        var runner =
-                new SubscriptionRunner(
-                        fetches,
-                        metadata,
-                        options,
-                        subscription,
-                        new TableFeed(table, subscription),
-                        clock::nanoTime);
-        table.begin(runner::stop);
-        runner.start()
-                .whenComplete((_, _) -> {
-                    end(table);
-                    table.retire();
-                });
     }
 
     private static void end(TopicTable table) {

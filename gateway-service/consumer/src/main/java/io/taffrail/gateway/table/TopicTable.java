@@ -2,21 +2,26 @@ package io.taffrail.gateway.table;
 
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.KeyHash;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,15 +36,19 @@ final class TopicTable {
     /** So many offsets are read in a fraction of a second. */
     private static final long SHORT_BACKLOG = 100_000;
 
+    private static final int ENDS_ATTEMPTS_MAX = 8;
+    private static final Backoff BACKOFF = new Backoff(100, 1_000);
+
     private final UUID topicId;
     private final String topic;
     private final Room room;
     private final Clock clock;
+    private final Scheduler scheduler;
     private final LogEnds ends;
+    private final TableFeed feed;
     private final ConcurrentHashMap<TopicPartition, PartitionTable> partitions =
             new ConcurrentHashMap<>();
 
-    private volatile Runnable stop = () -> {};
     private volatile @Nullable Rejected failure;
     private volatile boolean isTooLarge;
     private volatile boolean isLoaded;
@@ -66,51 +75,56 @@ final class TopicTable {
     }
 
     /**
-     * @param ends waits until the leaders say where the partitions end
+     * @param all the partitions that the topic has at the time of the call
      */
     TopicTable(
-            UUID topicId,
-            String topic,
+            TopicImage topic,
+            Supplier<List<TopicPartition>> all,
             Room room,
-            Supplier<Answer<Map<TopicPartition, Long>>> ends,
-            Clock clock) {
-        this.topicId = topicId;
-        this.topic = topic;
+            PartitionReader reader,
+            Clock clock,
+            Scheduler scheduler) {
+        this.topicId = topic.id();
+        this.topic = topic.name();
         this.room = room;
-        this.ends = new LogEnds(ends);
         this.clock = clock;
+        this.scheduler = scheduler;
+        this.ends = new LogEnds(() -> queryEnds(reader, all.get(), 1), scheduler);
+        this.feed = new TableFeed(this, reader, scheduler);
     }
 
     UUID topicId() {
         return topicId;
     }
 
-    /**
-     * @param stop ends what fills the table
-     */
-    void begin(Runnable stop) {
-        this.stop = stop;
-        if (failure != null) {
-            stop.run();
-        }
-    }
-
+    /** Starts to read the partition when it is first needed. */
     PartitionTable partition(TopicPartition partition) {
         PartitionTable known = partitions.get(partition);
-        return known != null
-                ? known
-                : partitions.computeIfAbsent(
-                        partition, _ -> new PartitionTable(this::hasRoom, room.space(), clock));
+        if (known != null) {
+            return known;
+        }
+        PartitionTable table =
+                partitions.computeIfAbsent(
+                        partition,
+                        _ -> {
+                            var created = new PartitionTable(this::hasRoom, room.space());
+                            feed.follow(partition);
+                            return created;
+                        });
+        if (isEnded()) {
+            table.end();
+        }
+        return table;
     }
 
-    void take(FetchedChunk chunk) {
+    void take(Read.Records records) {
         try {
-            if (failure == null && !partition(chunk.partition()).take(chunk)) {
+            if (!partition(records.partition()).take(records) && !isEnded()) {
                 isTooLarge = true;
                 fail(tooManyKeys());
             }
         } catch (CorruptBatchException e) {
-            fail(new Rejected(Rejection.CORRUPT_MESSAGE, String.valueOf(e.getMessage())));
+            fail(Read.corrupt(e));
         }
     }
 
@@ -150,13 +164,13 @@ final class TopicTable {
             room.giveBack(heldBytes);
             heldBytes = 0;
         }
-        stop.run();
         partitions.values().forEach(PartitionTable::end);
+        // The caller may hold the lock of another table's index.
+        scheduler.execute(() -> partitions.values().forEach(PartitionTable::retire));
     }
 
-    /** Nothing fills it any more. */
-    void retire() {
-        partitions.values().forEach(PartitionTable::retire);
+    boolean isEnded() {
+        return failure != null;
     }
 
     /** Whether it has ended, and may be made again. */
@@ -185,32 +199,37 @@ final class TopicTable {
      * @param atLeast offsets that they must reach, beyond the ends that the leaders name
      * @param deadlineNs on the clock's stopwatch
      */
-    Answer<Map<TopicPartition, TablePart>> now(
-            Collection<TopicPartition> wanted, Map<TopicPartition, Long> atLeast, long deadlineNs)
-            throws InterruptedException {
+    CompletableFuture<Answer<Map<TopicPartition, TablePart>>> now(
+            Collection<TopicPartition> wanted, Map<TopicPartition, Long> atLeast, long deadlineNs) {
         isUsed = true;
         if (failure != null) {
-            return Answer.refused(failure);
+            return CompletableFuture.completedFuture(Answer.refused(failure));
         }
-        return switch (ends(deadlineNs)) {
-            case Answer.Refused<Map<TopicPartition, Long>> refused ->
-                    Answer.refused(refused.rejected());
-            case Answer.Given<Map<TopicPartition, Long>> given -> {
-                Map<TopicPartition, Long> until = new HashMap<>(given.value());
-                atLeast.forEach((partition, offset) -> until.merge(partition, offset, Math::max));
-                yield await(wanted, until, deadlineNs);
-            }
-        };
+        return ends(deadlineNs)
+                .thenComposeAsync(
+                        response ->
+                                response.thenRequest(found -> {
+                                    Map<TopicPartition, Long> until = new HashMap<>(found);
+                                    atLeast.forEach(
+                                            (each, end) -> until.merge(each, end, Math::max));
+                                    return reach(wanted, until, deadlineNs);
+                                }),
+                        scheduler);
     }
 
     /** Whether the table has too many keys, or much of the log is still to be read. */
-    boolean isUnavailable(long deadlineNs) {
+    CompletableFuture<Boolean> isUnavailable(long deadlineNs) {
         isUsed = true;
         if (isTooLarge || isLoaded) {
-            return isTooLarge;
+            return CompletableFuture.completedFuture(isTooLarge);
         }
-        return ends(deadlineNs) instanceof Answer.Given<Map<TopicPartition, Long>>(var until)
-                && sum(until) - readOf(until) > SHORT_BACKLOG;
+        return ends(deadlineNs)
+                .thenApplyAsync(
+                        response ->
+                                response.fold(
+                                        until -> sum(until) - readOf(until) > SHORT_BACKLOG,
+                                        _ -> false),
+                        scheduler);
     }
 
     private static long sum(Map<TopicPartition, Long> offsets) {
@@ -221,39 +240,66 @@ final class TopicTable {
         return until.keySet().stream().mapToLong(each -> partition(each).position()).sum();
     }
 
-    private Answer<Map<TopicPartition, Long>> ends(long deadlineNs) {
+    private CompletableFuture<Answer<Map<TopicPartition, Long>>> ends(long deadlineNs) {
         var late =
                 new Rejected(
                         Rejection.REQUEST_TIMED_OUT,
                         "the leaders of " + topic + " do not say where it ends: try again");
-        return ends.ask()
-                .copy()
-                .completeOnTimeout(
-                        Answer.refused(late),
-                        Math.max(0, deadlineNs - clock.nanoTime()),
-                        TimeUnit.NANOSECONDS)
-                .join();
+        return until(deadlineNs, ends.ask(), Answer.refused(late));
     }
 
-    private Answer<Map<TopicPartition, TablePart>> await(
-            Collection<TopicPartition> wanted, Map<TopicPartition, Long> until, long deadlineNs)
-            throws InterruptedException {
+    /** Retries for a few seconds, which covers a leader election. */
+    private CompletableFuture<Answer<Map<TopicPartition, Long>>> queryEnds(
+            PartitionReader reader, List<TopicPartition> all, int attempt) {
+        return reader.offsets(all, PartitionReader.LATEST)
+                .thenApply(Answer::all)
+                .thenCompose(response ->
+                        attempt < ENDS_ATTEMPTS_MAX && response.fold(_ -> false, Read::isRetriable)
+                                ? scheduler.after(
+                                        BACKOFF.delayMs(attempt),
+                                        () -> queryEnds(reader, all, attempt + 1))
+                                : CompletableFuture.completedFuture(response));
+    }
+
+    private <T> CompletableFuture<T> until(long deadlineNs, CompletableFuture<T> future, T late) {
+        long leftMs = Math.ceilDiv(Math.max(0, deadlineNs - clock.nanoTime()), 1_000_000);
+        return future.isDone() ? future : scheduler.completeAfter(leftMs, future, late);
+    }
+
+    private CompletableFuture<Answer<Map<TopicPartition, TablePart>>> reach(
+            Collection<TopicPartition> wanted, Map<TopicPartition, Long> ends, long deadlineNs) {
+        var all =
+                CompletableFuture.allOf(
+                        wanted.stream()
+                                .map(each -> partition(each).reach(endOf(each, ends)))
+                                .map(reached -> until(deadlineNs, reached, false))
+                                .toArray(CompletableFuture<?>[]::new));
+        return all.isDone()
+                ? CompletableFuture.completedFuture(parts(wanted, ends))
+                : all.thenApplyAsync(_ -> parts(wanted, ends), scheduler);
+    }
+
+    private Answer<Map<TopicPartition, TablePart>> parts(
+            Collection<TopicPartition> wanted, Map<TopicPartition, Long> until) {
+        Rejected why = failure;
+        if (why != null) {
+            return Answer.refused(why);
+        }
         Map<TopicPartition, TablePart> tables = new HashMap<>();
         for (TopicPartition each : wanted) {
             PartitionTable partition = partition(each);
-            long end = until.getOrDefault(each, 0L);
-            long position = partition.await(end, deadlineNs);
-            Rejected why = failure;
-            if (why != null) {
-                return Answer.refused(why);
-            }
-            if (position < end) {
+            long position = partition.position();
+            if (position < endOf(each, until)) {
                 return Answer.refused(notYet(until));
             }
             tables.put(each, new UpTo(partition, position));
         }
         isLoaded |= wanted.containsAll(until.keySet());
         return Answer.of(tables);
+    }
+
+    private static long endOf(TopicPartition partition, Map<TopicPartition, Long> ends) {
+        return ends.getOrDefault(partition, 0L);
     }
 
     private Rejected notYet(Map<TopicPartition, Long> until) {

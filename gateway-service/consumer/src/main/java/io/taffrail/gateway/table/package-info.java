@@ -1,7 +1,7 @@
 /**
  * Compacted topics as tables: which record of each key is the latest. A table is read from the log
- * when it is first asked for, follows the log by a subscription of its own, and goes when it is not
- * used. The thread of that subscription writes it, and any thread asks.
+ * when it is first requested, follows the log, and is closed when it is idle. Only {@code
+ * Tables.open} blocks, so the simulation can run everything else.
  */
 @NullMarked
 package io.taffrail.gateway.table;

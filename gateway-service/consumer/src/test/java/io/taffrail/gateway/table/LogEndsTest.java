@@ -1,41 +1,64 @@
 package io.taffrail.gateway.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class LogEndsTest {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
-    private final Semaphore answers = new Semaphore(0);
-    private final AtomicLong questions = new AtomicLong();
+    private final Queue<Runnable> tasks = new ArrayDeque<>();
+    private final List<CompletableFuture<Answer<Map<TopicPartition, Long>>>> queries =
+            new ArrayList<>();
     private final LogEnds ends =
-            new LogEnds(() -> {
-                long number = questions.incrementAndGet();
-                answers.acquireUninterruptibly();
-                return Answer.of(Map.of(ORDERS, number));
-            });
+            new LogEnds(
+                    () -> {
+                        queries.add(new CompletableFuture<>());
+                        return queries.getLast();
+                    },
+                    tasks::add);
 
     @Test
-    void callersThatComeDuringAQuestionShareTheNextOne() {
+    void callersThatArriveDuringAQueryShareTheNextOne() {
         var first = ends.ask();
-        await().until(() -> questions.get() == 1);
+        tasks.remove().run();
         var second = ends.ask();
         var third = ends.ask();
-        answers.release(2);
+        assertThat(tasks).isEmpty();
 
-        assertThat(first.join()).isEqualTo(Answer.of(Map.of(ORDERS, 1L)));
-        assertThat(second.join()).isEqualTo(Answer.of(Map.of(ORDERS, 2L)));
-        assertThat(third.join()).isSameAs(second.join());
+        queries.getLast().complete(endingAt(1));
+        assertThat(first).isCompletedWithValue(endingAt(1));
+        tasks.remove().run();
+        queries.getLast().complete(endingAt(2));
 
-        answers.release();
-        assertThat(ends.ask().join()).isEqualTo(Answer.of(Map.of(ORDERS, 3L)));
+        assertThat(second).isCompletedWithValue(endingAt(2));
+        assertThat(third).isCompletedWithValue(endingAt(2));
+        assertThat(queries).hasSize(2);
+    }
+
+    @Test
+    void aFailedQueryDoesNotBlockLaterOnes() {
+        var first = ends.ask();
+        tasks.remove().run();
+        queries.getLast().completeExceptionally(new IllegalStateException("a bug"));
+        var second = ends.ask();
+        tasks.remove().run();
+        queries.getLast().complete(endingAt(3));
+
+        assertThat(first).isCompletedExceptionally();
+        assertThat(second).isCompletedWithValue(endingAt(3));
+    }
+
+    private static Answer<Map<TopicPartition, Long>> endingAt(long offset) {
+        return Answer.of(Map.of(ORDERS, offset));
     }
 }

@@ -1,29 +1,30 @@
 package io.taffrail.gateway.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.stream.FeedLimits;
-import io.taffrail.gateway.stream.SharedFetches;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tables over logs in memory, without a door. */
+/** Tables over logs in memory. */
 class TablesTest {
 
     private static final TopicPartition FIRST = new TopicPartition("prices", 0);
@@ -31,19 +32,21 @@ class TablesTest {
     private static final long ENOUGH_BYTES = 1 << 20;
 
     private final MemoryCluster cluster = new MemoryCluster();
-    private final SharedFetches fetches =
-            new SharedFetches(cluster, new FeedLimits(1_000, 1_000, 100_000));
-    private Tables tables = tables(ENOUGH_BYTES);
+    private Tables tables = tables(ENOUGH_BYTES, Scheduler.SYSTEM);
 
-    private Tables tables(long bytesMax) {
+    private Tables tables(long bytesMax, Scheduler scheduler) {
         return new Tables(
-                cluster, fetches, topic -> !topic.equals("events"), bytesMax, Clock.system());
+                cluster,
+                cluster,
+                topic -> !topic.equals("events"),
+                IndexSpace.onHeap(bytesMax),
+                Clock.system(),
+                scheduler);
     }
 
     @AfterEach
     void stop() {
         tables.close();
-        await().until(() -> fetches.size() == 0);
         cluster.close();
     }
 
@@ -77,6 +80,19 @@ class TablesTest {
     }
 
     @Test
+    void aTableIsReadFromTheStartOfTheLogAndThroughLeaderChanges() {
+        cluster.addTopic("prices", 1);
+        write(FIRST, "deleted", "1");
+        write(FIRST, "kept", "1");
+        cluster.deleteRecordsBefore(FIRST, 1);
+        cluster.refuseNextFetches(Rejection.NOT_LEADER_OR_FOLLOWER, Rejection.NETWORK_EXCEPTION);
+        cluster.refuseNextOffset(Rejection.OFFSET_NOT_AVAILABLE);
+
+        assertThat(latest(FIRST, "kept")).isEqualTo(1);
+        assertThat(latest(FIRST, "deleted")).isEqualTo(TablePart.NONE);
+    }
+
+    @Test
     void aTopicThatIsMadeAnewHasANewTable() {
         cluster.addTopic("prices", 1);
         write(FIRST, "a", "1");
@@ -88,7 +104,7 @@ class TablesTest {
 
     @Test
     void aTopicWithTooManyKeysIsRefusedWithTheirNumberAndTheBound() {
-        tables = tables(2_000);
+        tables = tables(2_000, Scheduler.SYSTEM);
         cluster.addTopic("prices", 1);
         for (int i = 0; i < 100; i++) {
             write(FIRST, "k" + i, "v");
@@ -104,14 +120,20 @@ class TablesTest {
         cluster.addTopic("prices", 1);
         write(FIRST, "a", "1");
         cluster.holdFetches();
-        tables =
-                new Tables(
-                        cluster,
-                        fetches,
-                        _ -> true,
-                        IndexSpace.onHeap(ENOUGH_BYTES),
-                        Clock.system(),
-                        500);
+        var impatient =
+                new Scheduler() {
+                    @Override
+                    public void execute(Runnable task) {
+                        SYSTEM.execute(task);
+                    }
+
+                    @Override
+                    public <T> CompletableFuture<T> completeAfter(
+                            long delayMs, CompletableFuture<T> future, T value) {
+                        return SYSTEM.completeAfter(delayMs / 20, future, value);
+                    }
+                };
+        tables = tables(ENOUGH_BYTES, impatient);
         assertThat(refusal("prices")).contains("0 of 1 offsets", "try again");
         cluster.releaseFetches();
     }
@@ -132,12 +154,11 @@ class TablesTest {
             tables.tick();
         }
         assertThat(tables.takenBytes()).isZero();
-        await().until(() -> fetches.size() == 0);
         assertThat(latest(FIRST, "a")).isZero();
     }
 
     private String refusal(String topic) {
-        var answer = tables.open(List.of(new TopicPartition(topic, 0)));
+        var answer = tables.open(List.of(new TopicPartition(topic, 0)), Isolation.COMMITTED);
         assertThat(answer).isInstanceOf(Answer.Refused.class);
         Rejected rejected = ((Answer.Refused<?>) answer).rejected();
         return rejected.message();
@@ -148,7 +169,7 @@ class TablesTest {
     }
 
     private TablePart open(TopicPartition partition) {
-        var answer = tables.open(List.of(partition));
+        var answer = tables.open(List.of(partition), Isolation.COMMITTED);
         assertThat(answer).isInstanceOf(Answer.Given.class);
         return ((Answer.Given<Map<TopicPartition, TablePart>>) answer).value().get(partition);
     }

@@ -3,25 +3,31 @@ package io.taffrail.gateway.produce;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin;
+import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.ConditionalWriter;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.ProducerSeats.Seat;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
-import io.taffrail.kernel.runtime.Sleeper;
+import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.records.Sequence;
 import io.taffrail.protocol.wire.AppendCondition;
 import io.taffrail.protocol.wire.AppendOutcome;
 import java.nio.ByteBuffer;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
  * Sends records that are written only if their keys have not changed. Such a record is in no batch
- * with others, since each is judged by itself. Its threads wait, so they should be virtual.
+ * with others, since each is judged by itself. Any thread.
  */
 public final class ConditionalProducer {
 
@@ -29,20 +35,18 @@ public final class ConditionalProducer {
     private final ProducerSeats seats;
     private final ProducerLimits limits;
     private final Clock clock;
-    private final Sleeper sleeper;
-
-    public ConditionalProducer(
-            ConditionalWriter writer, ClusterAdmin admin, ProducerLimits limits, Clock clock) {
-        this(writer, admin, limits, clock, Sleeper.SYSTEM);
-    }
+    private final ClusterMetadata metadata;
+    private final Scheduler scheduler;
 
     public ConditionalProducer(
             ConditionalWriter writer,
+            ClusterMetadata metadata,
             ClusterAdmin admin,
             ProducerLimits limits,
             Clock clock,
-            Sleeper sleeper) {
-        this.sleeper = sleeper;
+            Scheduler scheduler) {
+        this.metadata = metadata;
+        this.scheduler = scheduler;
         this.writer = writer;
         this.seats = new ProducerSeats(admin::newProducerId);
         this.limits = limits;
@@ -50,29 +54,30 @@ public final class ConditionalProducer {
     }
 
     /**
-     * Prepares a record; {@link Sending#send} sends it.
+     * Sends a record, and retries while the leader moves. It is not written twice, and never to
+     * another topic of the same name. An appended record is reported with its stored timestamp.
      *
      * @param sender whose record it is, who may write to the topic
      * @param form of the topic, which the record has already
      * @param record names its partition
      * @param recordBytesMax the topic's {@code max.message.bytes}
      */
-    public Answer<Sending> begin(
+    public CompletableFuture<Answer<AppendOutcome>> send(
             CallerAccess sender,
             TopicImage topic,
             RecordForm form,
             NewRecord record,
-            int recordBytesMax) {
+            int recordBytesMax,
+            AppendCondition condition) {
         Rejected objection = form.objection(sender, record.key());
         if (objection == null && record.weightBytes() > recordBytesMax) {
             objection = BatchingProducer.tooLarge(topic, record.weightBytes(), recordBytesMax);
         }
         if (objection != null) {
-            return Answer.refused(objection);
+            return CompletableFuture.completedFuture(Answer.refused(objection));
         }
         sender.uses(QuotaKey.PRODUCER_BYTE_RATE, record.weightBytes());
-        var partition = new TopicPartition(topic.name(), record.partition());
-        return seats.take(partition).map(seat -> new Sending(partition, record, seat));
+        return new Sending(topic, record, condition).begin();
     }
 
     /** Forgets deleted topics. */
@@ -80,70 +85,77 @@ public final class ConditionalProducer {
         seats.keepOnly(topicExists);
     }
 
-    /** One record on its way. For one thread. */
-    public final class Sending implements AutoCloseable {
+    /** The attempts for one record, one after the other. */
+    private final class Sending {
 
+        private final UUID topicId;
         private final TopicPartition partition;
         private final NewRecord record;
+        private final AppendCondition condition;
         private final AppendAttempts attempts =
                 new AppendAttempts(clock.nowMs(), limits.deliveryTimeoutMs());
-        private Seat seat;
-        private ByteBuffer batch;
 
-        private boolean isAppended;
-
-        private Sending(TopicPartition partition, NewRecord record, Seat seat) {
-            this.partition = partition;
+        Sending(TopicImage topic, NewRecord record, AppendCondition condition) {
+            this.topicId = topic.id();
+            this.partition = new TopicPartition(topic.name(), record.partition());
             this.record = record;
-            this.seat = seat;
-            this.batch = batch(record, seat);
+            this.condition = condition;
         }
 
-        /**
-         * Sends the record, and again while the leader moves. A record that was written by an
-         * attempt without an answer is not written twice.
-         */
-        public Answer<AppendOutcome> send(AppendCondition condition) {
-            while (true) {
-                AppendCondition current = attempts.isUncertain() ? condition.repeated() : condition;
-                Answer<AppendOutcome> response =
-                        writer.appendIf(partition, batch, current, limits.requestTimeoutMs())
-                                .join();
-                if (!(response instanceof Answer.Refused<AppendOutcome>(Rejected why))) {
-                    isAppended =
-                            response
-                                    instanceof
-                                    Answer.Given<AppendOutcome>(AppendOutcome.Appended _);
-                    return response;
-                }
-                switch (attempts.onRejected(why.reason(), clock.nowMs())) {
-                    case RETRY -> {}
-                    case NEW_PRODUCER -> {
-                        if (!(seats.take(partition) instanceof Answer.Given<Seat>(Seat next))) {
-                            return response;
-                        }
-                        seat = next;
-                        batch = batch(record, next);
-                    }
-                    case DONE -> {
-                        isAppended = true;
-                        return Answer.of(new AppendOutcome.Appended(-1, -1));
-                    }
-                    case FAIL -> {
-                        return Answer.refused(attempts.failure(why));
-                    }
-                }
-                sleeper.sleep(attempts.backoffMs());
+        CompletableFuture<Answer<AppendOutcome>> begin() {
+            return seats.take(partition)
+                    .thenCompose(
+                            taken -> taken.thenRequest(seat -> send(seat, batch(record, seat))));
+        }
+
+        private CompletableFuture<Answer<AppendOutcome>> send(Seat seat, ByteBuffer batch) {
+            MetadataImage image = metadata.image();
+            TopicImage topic = image.topic(partition.topic());
+            if (topic == null || !topic.id().equals(topicId)) {
+                return CompletableFuture.completedFuture(
+                        Answer.refused(
+                                Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                                "topic " + partition.topic() + " was deleted during the write"));
             }
+            AppendCondition current = attempts.isUncertain() ? condition.repeated() : condition;
+            if (image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.TOPIC_ID_IN_APPEND_IF) {
+                current = current.inTopic(topicId);
+            }
+            return writer.appendIf(partition, batch, current, limits.requestTimeoutMs())
+                    .thenCompose(response ->
+                            response.fold(
+                                    outcome -> finish(seat, outcome),
+                                    why -> onRejected(seat, batch, why)));
         }
 
-        /** Gives the producer id back, unless it is not known which sequence comes next. */
-        @Override
-        public void close() {
-            if (isAppended) {
-                seats.giveBack(
-                        partition, new Seat(seat.producer(), Sequence.plus(seat.sequence(), 1)));
-            } else if (!attempts.isUncertain()) {
+        private CompletableFuture<Answer<AppendOutcome>> onRejected(
+                Seat seat, ByteBuffer batch, Rejected why) {
+            return switch (attempts.onRejected(why.reason(), clock.nowMs())) {
+                case RETRY -> scheduler.after(attempts.backoffMs(), () -> send(seat, batch));
+                case NEW_PRODUCER -> scheduler.after(attempts.backoffMs(), this::begin);
+                case DONE -> finish(seat, new AppendOutcome.Appended(-1, -1));
+                case FAIL -> {
+                    releaseUnused(seat);
+                    yield CompletableFuture.completedFuture(Answer.refused(attempts.failure(why)));
+                }
+            };
+        }
+
+        private CompletableFuture<Answer<AppendOutcome>> finish(Seat seat, AppendOutcome outcome) {
+            if (!(outcome instanceof AppendOutcome.Appended(long offset, long timeMs))) {
+                releaseUnused(seat);
+                return CompletableFuture.completedFuture(Answer.of(outcome));
+            }
+            seats.giveBack(partition, new Seat(seat.producer(), Sequence.plus(seat.sequence(), 1)));
+            return CompletableFuture.completedFuture(
+                    Answer.of(
+                            new AppendOutcome.Appended(
+                                    offset, timeMs < 0 ? record.timestampMs() : timeMs)));
+        }
+
+        /** After an unknown outcome, the next sequence of the producer is unknown too. */
+        private void releaseUnused(Seat seat) {
+            if (!attempts.isUncertain()) {
                 seats.giveBack(partition, seat);
             }
         }

@@ -27,11 +27,13 @@ final class ProducerSeats {
         this.source = source;
     }
 
-    /** Waits for a new producer id when all seats are taken. */
-    Answer<Seat> take(TopicPartition partition) {
+    /** Requests a new producer id when all seats are taken. */
+    CompletableFuture<Answer<Seat>> take(TopicPartition partition) {
         Queue<Seat> seats = free.get(partition);
         Seat known = seats == null ? null : seats.poll();
-        return known != null ? Answer.of(known) : source.get().join().map(id -> new Seat(id, 0));
+        return known != null
+                ? CompletableFuture.completedFuture(Answer.of(known))
+                : source.get().thenApply(response -> response.map(id -> new Seat(id, 0)));
     }
 
     /** Only for a seat whose sequence is certain. */

@@ -22,7 +22,6 @@ import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Map;
 
 /**
  * {@code GET /topics/{t}/table} and {@code GET /topics/{t}/table/{key}}: the latest records of a
@@ -84,10 +83,7 @@ final class TableEndpoint {
         try (ReservedMemory heap = memory.reading().takeToGoOn(FETCH_BYTES)) {
             TableRecord latest =
                     ReadEndpoint.orProblem(
-                                    key.find(
-                                            reader.of(SubscribeQuery.isolation(call)),
-                                            partitions,
-                                            Map.of()))
+                                    key.find(reader.of(SubscribeQuery.isolation(call)), partitions))
                             .latest();
             if (latest == null) {
                 throw new ProblemException(key.absence(topic));

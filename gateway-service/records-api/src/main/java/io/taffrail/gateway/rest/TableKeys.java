@@ -13,23 +13,22 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.gateway.schema.TopicSubjects;
 import io.taffrail.gateway.table.KeyLookup;
+import io.taffrail.gateway.table.TableKey;
 import io.taffrail.gateway.table.TableReader;
 import io.taffrail.schema.format.Misfit;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * The key in a table's path.
  *
  * @param text as it is in the path
  * @param plain its bytes, as the scope of a token names it
- * @param forms the bytes that this key may have in the log, of which a new record gets the first
- * @param numbers other keys, a long and an int, that the path means if this key has no record
+ * @param stored the keys in the log that it may mean
  */
-record TableKeys(String text, byte[] plain, List<byte[]> forms, List<byte[]> numbers) {
+record TableKeys(String text, byte[] plain, TableKey stored) {
 
     /** Reads the key in its {@code key_format}. */
     static TableKeys of(HttpCall call, String topic, String text, KnownSchemas schemas) {
@@ -43,16 +42,16 @@ record TableKeys(String text, byte[] plain, List<byte[]> forms, List<byte[]> num
         byte[] plain = text.getBytes(StandardCharsets.UTF_8);
         List<byte[]> forms = encoded(topic, plain, schemas);
         forms.add(plain);
-        // The int 825373492 has the bytes of the text key 1234.
-        List<byte[]> numbers =
-                KeyBytes.numbers(text).stream()
-                        .filter(bytes -> format != DataFormat.STRING && !KeyBytes.isText(bytes))
-                        .toList();
-        return new TableKeys(text, plain, forms, numbers);
+        return new TableKeys(
+                text,
+                plain,
+                format == DataFormat.STRING
+                        ? TableKey.of(forms)
+                        : TableKey.ofTextOrNumber(text, forms));
     }
 
     private static TableKeys exactly(String text, byte[] bytes) {
-        return new TableKeys(text, bytes, List.of(bytes), List.of());
+        return new TableKeys(text, bytes, TableKey.of(List.of(bytes)));
     }
 
     private static byte[] base64(String text) {
@@ -82,29 +81,9 @@ record TableKeys(String text, byte[] plain, List<byte[]> forms, List<byte[]> num
         return forms;
     }
 
-    byte[] first() {
-        return forms.getFirst();
-    }
-
-    /** Whether only the table can tell its bytes: text or number, or which version of a schema. */
-    boolean isAmbiguous() {
-        return forms.size() == 1 ? !numbers.isEmpty() : forms.size() > 2;
-    }
-
-    /** The records of the one key that the path means. */
-    Answer<KeyLookup> find(
-            TableReader reader,
-            List<TopicPartition> partitions,
-            Map<TopicPartition, Long> atLeast) {
-        List<byte[]> all = Stream.concat(forms.stream(), numbers.stream()).toList();
-        return reader.find(partitions, all, atLeast)
-                .map(found -> {
-                    KeyLookup chosen = found.only(forms);
-                    for (byte[] number : numbers) {
-                        chosen = chosen.latest() == null ? found.only(List.of(number)) : chosen;
-                    }
-                    return chosen;
-                });
+    /** The records of the one key that the path means. Blocks. */
+    Answer<KeyLookup> find(TableReader reader, List<TopicPartition> partitions) {
+        return reader.find(partitions, stored, Map.of()).join();
     }
 
     Problem absence(String topic) {

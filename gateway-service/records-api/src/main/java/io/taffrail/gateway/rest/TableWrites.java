@@ -8,7 +8,6 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
-import io.taffrail.gateway.keys.Murmur2;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
@@ -19,7 +18,10 @@ import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordForm;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.gateway.table.ConditionalWrite;
+import io.taffrail.gateway.table.ConditionalWrite.Outcome;
 import io.taffrail.gateway.table.KeyLookup;
+import io.taffrail.gateway.table.OpenTransactions;
 import io.taffrail.gateway.table.RecordTag;
 import io.taffrail.gateway.table.TableReader;
 import io.taffrail.gateway.table.TableRecord;
@@ -35,7 +37,7 @@ import io.taffrail.protocol.wire.AppendCondition;
 import io.taffrail.protocol.wire.AppendOutcome;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +47,6 @@ import org.jspecify.annotations.Nullable;
  * write after this gateway has looked.
  */
 final class TableWrites {
-
-    private static final int ATTEMPTS_MAX = 8;
 
     private final TopicDirectory topics;
     private final TableReader reader;
@@ -190,14 +190,14 @@ final class TableWrites {
 
         /** The key's records, or null for a PUT that does without a large table. */
         private @Nullable KeyLookup lookUp(byte @Nullable [] value) {
-            boolean isOptional = value != null && !key.isAmbiguous();
-            if (isOptional && reader.isUnavailable(topic)) {
+            boolean isOptional = value != null && !key.stored().isAmbiguous();
+            if (isOptional && reader.isUnavailable(topic.name()).join()) {
                 return null;
             }
-            Answer<KeyLookup> answer = key.find(reader, partitions, Map.of());
+            Answer<KeyLookup> answer = key.find(reader, partitions);
             if (value != null
                     && answer instanceof Answer.Refused<KeyLookup>(Rejected why)
-                    && reader.isUnavailable(topic)) {
+                    && reader.isUnavailable(topic.name()).join()) {
                 if (isOptional) {
                     return null;
                 }
@@ -221,7 +221,7 @@ final class TableWrites {
             Places places = keyed.send(call, once, topic, form.done(), () -> records(value));
             // The next read should see it, unless another transaction stays open.
             var partition = new TopicPartition(topic.name(), places.partition(0));
-            var _ = transactions.endInTime(partition, places.offset(0));
+            var _ = transactions.awaitEnd(partition, places.offset(0)).join();
             var written = new Written(places.partition(0), places.offset(0), places.timestampMs(0));
             answer(200, value != null, written);
         }
@@ -235,60 +235,86 @@ final class TableWrites {
         }
 
         private void runIf(byte @Nullable [] value) throws IOException, InterruptedException {
-            Map<TopicPartition, Long> atLeast = Map.of();
-            for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
-                KeyLookup found = ReadEndpoint.orProblem(key.find(reader, partitions, atLeast));
-                TableRecord latest = found.latest();
-                RecordTag tag = latest == null ? null : latest.tag();
-                if (!conditions.allowWrite(tag)) {
-                    throw conditions.failure(call, key.text(), tag == null ? null : tag.ofRecord());
-                }
-                if (latest == null && value == null) {
-                    throw new ProblemException(key.absence(topic.name()));
-                }
-                NewRecord record = record(latest, value);
-                var partition = new TopicPartition(topic.name(), record.partition());
-                switch (writeIf(found, latest, record)) {
-                    case AppendOutcome.Appended(long offset, long timeMs) -> {
-                        long timestampMs = timeMs < 0 ? record.timestampMs() : timeMs;
-                        finish(found, value, new Written(record.partition(), offset, timestampMs));
-                        return;
-                    }
-                    case AppendOutcome.Changed(long offset) -> {
-                        transactions.awaitEnd(partition, offset);
-                        atLeast = Map.of(partition, offset + 1);
-                    }
-                    case AppendOutcome.LookAgain() -> {
-                        transactions.awaitEnd(partition, found.searchedTo(partition));
-                        atLeast = Map.of();
-                    }
-                }
+            var write =
+                    new ConditionalWrite(
+                            reader, transactions, partitions, key.stored(), new IfUnchanged(value));
+            Outcome outcome =
+                    switch (write.run().join()) {
+                        case Answer.Given<Outcome>(Outcome given) -> given;
+                        case Answer.Refused<Outcome>(Rejected why) ->
+                                throw new ProblemException(problem(why));
+                    };
+            switch (outcome) {
+                case ConditionalWrite.Written(var replaced, int partition, var at) ->
+                        finish(
+                                replaced,
+                                value,
+                                new Written(partition, at.offset(), at.logAppendTimeMs()));
+                case ConditionalWrite.NotAllowed(var latest) ->
+                        throw latest == null && conditions.allowWrite(null)
+                                ? new ProblemException(key.absence(topic.name()))
+                                : conditions.failure(
+                                        call,
+                                        key.text(),
+                                        latest == null ? null : latest.tag().ofRecord());
+                case ConditionalWrite.Hidden hidden -> throw new ProblemException(problem(hidden));
+                case ConditionalWrite.Contended() ->
+                        throw new ProblemException(
+                                Problem.overloaded(
+                                        "others write to partitions of "
+                                                + topic.name()
+                                                + " faster than the key can be looked up: try again"));
             }
-            throw new ProblemException(
-                    Problem.overloaded(
-                            "others write to partitions of "
-                                    + topic.name()
-                                    + " faster than the key can be looked up: try again"));
         }
 
-        /** To where the key is, or to where Kafka's clients send it. */
+        /** The request, as a conditional write needs it. */
+        private final class IfUnchanged implements ConditionalWrite.Request {
+
+            private final byte @Nullable [] value;
+
+            IfUnchanged(byte @Nullable [] value) {
+                this.value = value;
+            }
+
+            @Override
+            public boolean allows(@Nullable TableRecord latest) {
+                return latest == null
+                        ? value != null && conditions.allowWrite(null)
+                        : conditions.allowWrite(latest.tag());
+            }
+
+            @Override
+            public CompletableFuture<Answer<AppendOutcome>> append(
+                    @Nullable TableRecord latest, AppendCondition condition) {
+                int bytesMax = topics.recordBytesMax(topic.name());
+                return encode(latest, value)
+                        .thenRequest(record ->
+                                conditional.send(
+                                        call.caller(),
+                                        topic,
+                                        form.done(),
+                                        record,
+                                        bytesMax,
+                                        condition));
+            }
+        }
+
         private NewRecord record(@Nullable TableRecord latest, byte @Nullable [] value) {
-            byte[] bytes = latest == null ? key.first() : latest.key();
-            int partition =
-                    latest == null
-                            ? Murmur2.partition(bytes, topic.partitions().size())
-                            : latest.partition().partition();
+            return ReadEndpoint.orProblem(encode(latest, value));
+        }
+
+        private Answer<NewRecord> encode(@Nullable TableRecord latest, byte @Nullable [] value) {
             Long timestampMs = options.timestampMs();
             var record =
                     new NewRecord(
-                            bytes,
+                            key.stored().bytesAfter(latest),
                             value,
                             options.headers(),
-                            partition,
+                            key.stored().partitionAfter(latest, partitions.size()),
                             timestampMs == null ? clock.nowMs() : timestampMs);
             // Another form of the key would be another key.
             RecordForm now = latest == null ? form : form.withStoredKey();
-            return ReadEndpoint.orProblem(now.encode(record));
+            return now.encode(record);
         }
 
         private Written write(NewRecord record) throws InterruptedException {
@@ -308,31 +334,6 @@ final class TableWrites {
             }
             return new Written(
                     delivery.partition(0), delivery.offset(0), delivery.timestampMs(0, record));
-        }
-
-        private AppendOutcome writeIf(
-                KeyLookup found, @Nullable TableRecord latest, NewRecord record) {
-            var partition = new TopicPartition(topic.name(), record.partition());
-            var condition =
-                    new AppendCondition(
-                            latest == null ? key.first() : latest.key(),
-                            latest == null ? -1 : latest.offset(),
-                            found.searchedTo(partition),
-                            false);
-            try (ConditionalProducer.Sending sending =
-                    ReadEndpoint.orProblem(
-                            conditional.begin(
-                                    call.caller(),
-                                    topic,
-                                    form.done(),
-                                    record,
-                                    topics.recordBytesMax(topic.name())))) {
-                return switch (sending.send(condition)) {
-                    case Answer.Given<AppendOutcome> given -> given.value();
-                    case Answer.Refused<AppendOutcome>(Rejected rejected) ->
-                            throw new ProblemException(problem(rejected));
-                };
-            }
         }
 
         private void finish(@Nullable KeyLookup found, byte @Nullable [] value, Written written)
@@ -371,6 +372,21 @@ final class TableWrites {
             out.ascii("}\n");
             call.send(status, "application/json", out.array(), out.size());
         }
+    }
+
+    private static Problem problem(ConditionalWrite.Hidden hidden) {
+        return new Problem(
+                409,
+                409,
+                "open-transaction",
+                "Transaction open",
+                "a transaction that is still open hides the records of "
+                        + hidden.partition()
+                        + " from offset "
+                        + hidden.fromOffset()
+                        + " on, and the key may have a new one there: try again when the"
+                        + " transaction has ended",
+                true);
     }
 
     private static Problem problem(Rejected rejected) {

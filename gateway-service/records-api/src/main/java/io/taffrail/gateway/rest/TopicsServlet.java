@@ -16,9 +16,11 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.search.KeyPartitions;
 import io.taffrail.gateway.search.Searches;
 import io.taffrail.gateway.stream.Subscriptions;
+import io.taffrail.gateway.table.OpenTransactions;
 import io.taffrail.gateway.table.TableReader;
 import io.taffrail.gateway.table.Tables;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.metrics.Buckets;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
@@ -93,7 +95,7 @@ public final class TopicsServlet extends HttpServlet {
                         streams);
         this.read =
                 new ReadEndpoint(subscriptions, groups, streams, bodies.memory(), searches, clock);
-        var tableReader = new TableReader(tables, reader, schemas);
+        var tableReader = new TableReader(tables, reader, schemas, Scheduler.SYSTEM);
         this.tables =
                 new TableEndpoint(
                         subscriptions, tables, tableReader, bodies.memory(), searches, schemas);
@@ -107,7 +109,7 @@ public final class TopicsServlet extends HttpServlet {
                         bodies,
                         recordsIn,
                         clock,
-                        new OpenTransactions(reader),
+                        new OpenTransactions(reader, Scheduler.SYSTEM),
                         schemas);
         this.proxyProduce = new ProxyProduce(topics, bodies, batches, clock, schemas);
         this.proxyTopics = new ProxyTopics(topics, reader);
