@@ -27,7 +27,13 @@ final class CheckResult {
         /** A reader was shown an offset without the one before. */
         SKIPPED,
         /** Read, but sent by no client. */
-        INVENTED
+        INVENTED,
+        /** Only some records of a transaction are committed. */
+        PARTIAL,
+        /** A conditional write replaced a record that its client had not read. */
+        LOST_UPDATE,
+        /** A table read missed a write that was acknowledged before it. */
+        STALE
     }
 
     /**

@@ -57,21 +57,25 @@ final class FaultLoad {
             throws IOException, InterruptedException {
         cluster.topics().create(topic, PARTITIONS);
         cluster.topics().awaitInSync(topic);
+        var http = new HttpLoad(cluster.bootstrap(), cluster.gateways(), topic);
+        http.createTopics(cluster.topics());
         fault.prepare().run(context(seed));
         var load = new RecordedLoad(cluster.bootstrap(), cluster.gateways(), topic, PARTITIONS);
         if (fault.hasBallast()) {
             load.fill(BALLAST_KB);
         }
         load.start();
+        http.start();
         Load judged;
         try {
             context(seed).rest(WARM_UP_S);
             for (int i = 0; i < count; i++) {
                 rounds.add(round(first + i, seed + first + i, seconds / count));
             }
-            judged = judge(load.stop());
+            judged = judge(load.stop(), http);
         } catch (IOException | IllegalStateException | KafkaException e) {
             load.abandon();
+            http.abandon();
             changes.abandon();
             throw e;
         }
@@ -80,6 +84,7 @@ final class FaultLoad {
             cluster.startAll();
             promises.tidy();
             cluster.topics().delete(topic);
+            http.deleteTopics(cluster.topics());
         }
         return judged;
     }
@@ -117,8 +122,10 @@ final class FaultLoad {
         return new Round(number, seed, context.roles(), fromNs, System.nanoTime());
     }
 
-    private Load judge(History history) throws IOException {
+    private Load judge(History history, HttpLoad http) throws IOException, InterruptedException {
         CheckResult result = Checker.judge(history);
+        http.stopAndCheck(result);
+        System.err.printf("%s, HTTP clients: %s%n", fault.name(), http.outcomes());
         Load load = Load.of(history, result, rounds);
         for (int i = 0; i < rounds.size(); i++) {
             System.err.printf(
@@ -138,6 +145,7 @@ final class FaultLoad {
         if (!result.isClean() || load.notOk() > 0) {
             Path file = cluster.directory().resolve(topic + ".history");
             history.write(file);
+            http.writeHistories(cluster.directory());
             System.err.println("everything that clients did and saw is in " + file);
         }
         return load;

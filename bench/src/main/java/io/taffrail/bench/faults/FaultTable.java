@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** One row of Markdown for each fault, over all of its loads. */
 final class FaultTable {
@@ -45,19 +46,24 @@ final class FaultTable {
                         rounds.size(),
                         sum(loads, Load::operations),
                         sum(loads, Load::notOk),
-                        count(loads, Violation.LOST),
+                        count(loads, Violation.LOST, Violation.LOST_UPDATE),
                         count(loads, Violation.UNSEEN),
                         count(loads, Violation.DUPLICATED),
                         count(loads, Violation.REORDERED),
-                        count(loads, Violation.INCONSISTENT) + count(loads, Violation.INVENTED),
-                        count(loads, Violation.WENT_BACK) + count(loads, Violation.SKIPPED),
+                        count(
+                                loads,
+                                Violation.INCONSISTENT,
+                                Violation.INVENTED,
+                                Violation.PARTIAL,
+                                Violation.STALE),
+                        count(loads, Violation.WENT_BACK, Violation.SKIPPED),
                         medianAndWorst(rounds, RoundGaps::kafkaMs),
                         medianAndWorst(rounds, RoundGaps::restMs),
                         medianAndWorst(rounds, RoundGaps::readerMs));
     }
 
-    private static long count(List<Load> loads, Violation violation) {
-        return sum(loads, load -> load.result().count(violation));
+    private static long count(List<Load> loads, Violation... violations) {
+        return sum(loads, load -> Stream.of(violations).mapToLong(load.result()::count).sum());
     }
 
     private static long sum(List<Load> loads, ToLongFunction<Load> count) {

@@ -47,6 +47,11 @@ final class History {
         return all;
     }
 
+    /** What the {@link #FINAL} reader saw. */
+    List<ReadRecord> log() {
+        return byReader().getOrDefault(FINAL, List.of());
+    }
+
     /** Writes all events to a file, one in each line, to find out what went wrong. */
     void write(Path file) throws IOException {
         List<String> lines = new ArrayList<>();

@@ -20,6 +20,9 @@ final class KafkaReader implements Runnable {
 
     private static final Duration POLL = Duration.ofMillis(100);
 
+    /** Longer than the timeout of a transaction whose gateway was killed. */
+    private static final Duration READ_ALL_WITHIN = Duration.ofMinutes(2);
+
     private final String bootstrap;
     private final List<TopicPartition> partitions;
     private final History history;
@@ -37,19 +40,25 @@ final class KafkaReader implements Runnable {
 
     @Override
     public void run() {
-        try (var consumer = consumer()) {
+        try (var consumer = consumer("read_uncommitted")) {
             while (!isStopped) {
                 poll(consumer, NAME);
             }
         }
     }
 
-    /** Reads everything that is there now, as {@link History#FINAL}, and says where it ends. */
+    /** Reads all committed records as {@link History#FINAL}, once open transactions have ended. */
     Map<Integer, Long> readAll() {
-        try (var consumer = consumer()) {
-            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+        long deadlineNs = System.nanoTime() + READ_ALL_WITHIN.toNanos();
+        try (var uncommitted = consumer("read_uncommitted");
+                var consumer = consumer("read_committed")) {
+            Map<TopicPartition, Long> ends = uncommitted.endOffsets(partitions);
             for (TopicPartition each : partitions) {
                 while (consumer.position(each) < requireNonNull(ends.get(each))) {
+                    if (System.nanoTime() - deadlineNs > 0) {
+                        throw new IllegalStateException(
+                                each + " cannot be read beyond offset " + consumer.position(each));
+                    }
                     poll(consumer, History.FINAL);
                 }
             }
@@ -62,11 +71,13 @@ final class KafkaReader implements Runnable {
         return next;
     }
 
-    private KafkaConsumer<String, String> consumer() {
+    private KafkaConsumer<String, String> consumer(String isolation) {
         Map<String, Object> settings =
                 Map.of(
                         ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
                         bootstrap,
+                        ConsumerConfig.ISOLATION_LEVEL_CONFIG,
+                        isolation,
                         // Otherwise a log that was cut below the read position would not be
                         // noticed.
                         ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,

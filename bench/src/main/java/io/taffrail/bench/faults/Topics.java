@@ -33,10 +33,16 @@ final class Topics {
     }
 
     void create(String name, int partitions) throws IOException, InterruptedException {
+        create(name, partitions, Map.of());
+    }
+
+    void create(String name, int partitions, Map<String, String> settings)
+            throws IOException, InterruptedException {
+        Map<String, String> all = new HashMap<>(settings);
+        all.put("min.insync.replicas", "2");
+        all.put("segment.bytes", Integer.toString(1 << 20));
         try (Admin admin = admin()) {
-            var topic = new NewTopic(name, partitions, REPLICAS);
-            topic.configs(
-                    Map.of("min.insync.replicas", "2", "segment.bytes", Integer.toString(1 << 20)));
+            var topic = new NewTopic(name, partitions, REPLICAS).configs(all);
             admin.createTopics(List.of(topic)).all().get();
         } catch (ExecutionException e) {
             throw new IOException("topic " + name + " could not be created", e);

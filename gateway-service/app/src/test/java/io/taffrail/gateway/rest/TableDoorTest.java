@@ -2,7 +2,6 @@ package io.taffrail.gateway.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.FutureTask;
 import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.TopicPartition;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
