@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.IntConsumer;
 import org.apache.kafka.common.utils.BufferSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -11,11 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Walks the records of one batch after another, checking their structure on the way. It is a cursor
  * and allocates nothing per record: an uncompressed batch is read where it lies, a compressed one
  * through a window that holds one record at a time, so that a small batch that unpacks to gigabytes
- * costs time up to a bound and never memory.
- *
- * <p>A record: length varint, attributes int8, timestamp delta varlong, offset delta varint, key
- * length varint (-1 for null), key, value length varint (-1 for null), value, header count varint;
- * each header: key length varint, key, value length varint (-1 for null), value.
+ * costs time up to a bound and never memory. See docs/formats/record-batch.md for the layout.
  */
 public final class BatchReader implements AutoCloseable {
 
@@ -70,9 +67,7 @@ public final class BatchReader implements AutoCloseable {
         this(recordBytesMax, decompressedBytesMax, Integer.MAX_VALUE);
     }
 
-    /**
-     * @param bufferedBytesMax the longest compressed record or snappy block that fits into the heap
-     */
+    /** The same, with a limit on the compressed records and snappy blocks that fit the heap. */
     public BatchReader(int recordBytesMax, long decompressedBytesMax, int bufferedBytesMax) {
         this.bufferedBytesMax = bufferedBytesMax;
         this.recordBytesMax = recordBytesMax;
@@ -139,6 +134,11 @@ public final class BatchReader implements AutoCloseable {
      * @return false after the last one, when the bytes also end there
      */
     public boolean next() throws CorruptBatchException {
+        return next(_ -> {});
+    }
+
+    /** The same, and reports the record's size before memory is allocated for it. */
+    public boolean next(IntConsumer onSize) throws CorruptBatchException {
         if (recordsRead == recordCount) {
             if (available(1) > 0) {
                 throw corrupt("bytes follow the last of " + recordCount + " records");
@@ -156,6 +156,7 @@ public final class BatchReader implements AutoCloseable {
         if (stream != null && length > bufferedBytesMax) {
             throw CorruptBatchException.tooLarge("record " + recordsRead, length, bufferedBytesMax);
         }
+        onSize.accept(length);
         if (available(length) < length) {
             throw corrupt("record length " + length + " goes beyond the batch");
         }
@@ -273,10 +274,8 @@ public final class BatchReader implements AutoCloseable {
                 limit += count;
                 decompressedBytes += count;
                 if (decompressedBytes > decompressedBytesMax) {
-                    throw corrupt(
-                            "the batch unpacks to more than "
-                                    + decompressedBytesMax
-                                    + " bytes: send smaller batches");
+                    String remedy = decompressedBytesMax + " bytes: send smaller batches";
+                    throw corrupt("the batch unpacks to more than " + remedy);
                 }
             }
         } catch (IOException | RuntimeException e) {
@@ -319,6 +318,11 @@ public final class BatchReader implements AutoCloseable {
     /** The length of the value, or -1 for null. */
     public int valueLength() {
         return valueLength;
+    }
+
+    /** The uncompressed size of the record's offset, key, value and headers. */
+    public int recordBytes() {
+        return recordEnd - behindTimestamp;
     }
 
     public int headerCount() {

@@ -22,6 +22,7 @@ import java.util.Map;
  * @param streams how many answers may stay open, as server-sent events or NDJSON
  * @param tableSpace for the indexes of compacted topics
  * @param keySpace for the index of idempotency keys
+ * @param spoolSpace for the output that clients of sockets and streams have not read yet
  * @param pulls bounds on REST consumers
  * @param lags bounds on what is measured of groups
  * @param listensOn the addresses of its own listeners
@@ -38,6 +39,7 @@ public record GatewayConfig(
         ConnectionBound streams,
         IndexSpace tableSpace,
         IndexSpace keySpace,
+        IndexSpace spoolSpace,
         PullLimits pulls,
         LagLimits lags,
         OpenListeners.Bound listensOn) {

@@ -6,11 +6,14 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.taffrail.gateway.consume.PullConsumers;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.RequestMemoryMeters;
+import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.rest.HttpStreams;
 import io.taffrail.gateway.stream.SharedFetches;
 import io.taffrail.gateway.stream.Subscriptions;
+import io.taffrail.gateway.ws.CloseReason;
 import io.taffrail.gateway.ws.OpenSockets;
+import java.util.Locale;
 
 /** Metrics of a gateway: how many of each kind are open, the maximum, and how many were refused. */
 final class GatewayMeters {
@@ -33,8 +36,19 @@ final class GatewayMeters {
         FunctionCounter.builder("taffrail.websocket.refused", sockets, OpenSockets::refused)
                 .description("WebSockets that were refused")
                 .register(meters);
+        for (CloseReason reason : CloseReason.values()) {
+            FunctionCounter.builder(
+                            "taffrail.websocket.closed", sockets, s -> s.closedCount(reason))
+                    .description("WebSockets that the gateway has closed")
+                    .tag("reason", reason.name().toLowerCase(Locale.ROOT))
+                    .register(meters);
+        }
+        Gauge.builder("taffrail.gateway.spool", httpStreams.spool(), Spool::size)
+                .description("Output of sockets and streams that waits for its clients")
+                .baseUnit("bytes")
+                .register(meters);
         Gauge.builder("taffrail.websocket.unread", sockets, OpenSockets::unreadBytes)
-                .description("Memory of frames that clients have read in part")
+                .description("Frames that wait for their clients")
                 .baseUnit("bytes")
                 .register(meters);
         Gauge.builder("taffrail.http.streams", httpStreams, HttpStreams::count)

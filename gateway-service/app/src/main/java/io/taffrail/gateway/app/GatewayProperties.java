@@ -62,10 +62,11 @@ import org.springframework.util.unit.DataSize;
  * @param fetchWait how long a fetch waits at the end of a partition; clients see no difference
  * @param ringBytes the batches of each streamed partition that are kept for subscribers that are
  *     slightly behind; subscribers further behind read by themselves
- * @param indexDir the directory for scratch files of table and idempotency indexes that outgrow
- *     their share of the heap; the temporary directory by default
- * @param indexBytesMax the limit for the indexes of all tables, and separately for all idempotency
- *     keys; about 45 bytes per key, and 75 while an index grows; 0 keeps them on the heap
+ * @param indexDir the directory for scratch files of table indexes, idempotency indexes and unsent
+ *     output that outgrow their share of the heap; the temporary directory by default
+ * @param indexBytesMax the limit for the indexes of all tables, separately for all idempotency
+ *     keys, and separately for the unsent output of sockets and streams; about 45 bytes per key,
+ *     and 75 while an index grows; 0 keeps them on the heap
  * @param socketsMax WebSockets at a time; above it 429. As many as the heap has room for, if not
  *     given; above that 503
  * @param streamsMax streams of server-sent events and NDJSON at a time, in the same way
@@ -335,7 +336,6 @@ public record GatewayProperties(
                                 socketsMax,
                                 memory.sockets(),
                                 files.sockets()),
-                        memory.unreadBytes(),
                         bytes(socketMessageBytesMax),
                         subscriptionsMax,
                         ping.toMillis(),
@@ -348,6 +348,7 @@ public record GatewayProperties(
                         files.streams()),
                 indexSpace(memory.tableBytes()),
                 indexSpace(memory.keyBytes()),
+                indexSpace(memory.unreadBytes()),
                 new PullLimits(
                         consumersMax == null ? memory.consumers() : consumersMax,
                         consumerBytesMax == null

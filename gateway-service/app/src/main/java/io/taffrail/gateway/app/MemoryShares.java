@@ -64,7 +64,7 @@ public record MemoryShares(long heapBytes) {
         return heapBytes / 4;
     }
 
-    /** The bytes that are kept for WebSocket clients that do not read. */
+    /** The bytes that are kept on the heap for clients of sockets and streams that do not read. */
     public long unreadBytes() {
         return heapBytes / 32;
     }

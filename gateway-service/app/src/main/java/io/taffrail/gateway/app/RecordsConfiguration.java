@@ -17,6 +17,7 @@ import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.PartitionWriter;
 import io.taffrail.gateway.memory.RequestMemory;
+import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.ConditionalProducer;
 import io.taffrail.gateway.produce.TopicDirectory;
@@ -199,8 +200,13 @@ class RecordsConfiguration {
     }
 
     @Bean
-    OpenSockets openSockets(GatewayConfig config) {
-        return new OpenSockets(config.sockets());
+    Spool spool(GatewayConfig config) {
+        return new Spool(config.spoolSpace());
+    }
+
+    @Bean
+    OpenSockets openSockets(GatewayConfig config, Spool spool) {
+        return new OpenSockets(config.sockets(), spool);
     }
 
     @Bean
@@ -238,8 +244,8 @@ class RecordsConfiguration {
     }
 
     @Bean
-    HttpStreams httpStreams(GatewayConfig config) {
-        return new HttpStreams(config.streams());
+    HttpStreams httpStreams(GatewayConfig config, Spool spool) {
+        return new HttpStreams(config.streams(), spool);
     }
 
     @Bean

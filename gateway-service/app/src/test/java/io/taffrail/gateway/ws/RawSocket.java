@@ -14,6 +14,7 @@ public final class RawSocket implements AutoCloseable {
 
     private static final int WAIT_MS = 10_000;
     private static final int CLOSE = 0x88;
+    private static final int PING = 0x89;
 
     private final Socket connection;
     private final DataInputStream in;
@@ -92,9 +93,25 @@ public final class RawSocket implements AutoCloseable {
     /** The payload of the next frame, whose first byte must be that one. */
     public byte[] read(int first) throws IOException {
         assertThat(in.readUnsignedByte()).isEqualTo(first);
+        return payload();
+    }
+
+    /** The same, after any pings. */
+    public byte[] readSkippingPings(int first) throws IOException {
+        int found = in.readUnsignedByte();
+        for (; found == PING; found = in.readUnsignedByte()) {
+            var _ = payload();
+        }
+        assertThat(found).isEqualTo(first);
+        return payload();
+    }
+
+    private byte[] payload() throws IOException {
         int length = in.readUnsignedByte();
         if (length == 126) {
             length = in.readUnsignedShort();
+        } else if (length == 127) {
+            length = Math.toIntExact(in.readLong());
         }
         return in.readNBytes(length);
     }

@@ -12,11 +12,15 @@ final class PullBudget {
         this.bytesMax = bytesMax;
     }
 
-    /** Takes that much memory, if it is available. */
-    boolean take(long bytes) {
+    /**
+     * Takes that much memory, if it is available.
+     *
+     * @param ownBytes what the caller holds and cannot answer without
+     */
+    boolean take(long bytes, long ownBytes) {
         long all = takenBytes.addAndGet(bytes);
         // A single poll may exceed the bound: otherwise a larger record could never be read.
-        if (all > bytesMax && all > bytes) {
+        if (all > bytesMax && all > bytes + ownBytes) {
             takenBytes.addAndGet(-bytes);
             return false;
         }

@@ -41,13 +41,22 @@ final class PullGathering {
      * @return the offset after what was taken
      */
     long add(FetchedChunk chunk, long position, long endOffset) throws CorruptBatchException {
-        EncodedRecords records = chunk.encoded(encoding);
-        if (!budget.take(records.bytes().length)) {
+        long reserved = chunk.heapBytes();
+        // A repeated batch has a given end, and cannot be shortened.
+        if (!budget.take(reserved, endOffset == Long.MAX_VALUE ? 0 : takenBytes)) {
             isOverBudget = true;
             isFull = true;
             return position;
         }
-        takenBytes += records.bytes().length;
+        long takenBefore = takenBytes;
+        try {
+            return add(chunk, chunk.encoded(encoding), position, endOffset);
+        } finally {
+            budget.giveBack(reserved - (takenBytes - takenBefore));
+        }
+    }
+
+    private long add(FetchedChunk chunk, EncodedRecords records, long position, long endOffset) {
         int end = Math.min(chunk.recordCount(), chunk.recordAt(endOffset));
         int to = 0;
         boolean isFirst = bytes == 0;
@@ -62,7 +71,9 @@ final class PullGathering {
                         ? chunk.offset(to)
                         : Math.min(chunk.nextOffset(), Math.max(endOffset, position));
         if (next > position) {
-            pieces.add(new PullPiece(chunk.partition(), position, next, records, 0, to));
+            EncodedRecords kept = to < records.count() ? records.first(to) : records;
+            takenBytes += kept.memoryBytes();
+            pieces.add(new PullPiece(chunk.partition(), position, next, kept, 0, to));
         }
         return next;
     }

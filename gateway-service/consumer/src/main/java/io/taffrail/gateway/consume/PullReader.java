@@ -135,9 +135,11 @@ final class PullReader {
         long position = probe.position();
         Read read = probe.answer().join();
         while (read instanceof Read.Records records) {
+            Read rest;
             try {
-                position =
-                        gathering.add(FetchedChunk.of(records, schemas), position, Long.MAX_VALUE);
+                FetchedChunk chunk = FetchedChunk.of(records, schemas);
+                position = gathering.add(chunk, position, Long.MAX_VALUE);
+                rest = chunk.rest(partition, position);
             } catch (CorruptBatchException e) {
                 gathering.fail(partition, corrupt(e, position));
                 return;
@@ -147,7 +149,12 @@ final class PullReader {
                     || gathering.isFull()) {
                 return;
             }
-            read = new ReadCursor(reader, partition, position).read(FETCH_BYTES, 0).join();
+            read =
+                    rest != null
+                            ? rest
+                            : new ReadCursor(reader, partition, position)
+                                    .read(FETCH_BYTES, 0)
+                                    .join();
         }
         if (read instanceof Read.OutOfRange) {
             onOutOfRange.accept(partition);

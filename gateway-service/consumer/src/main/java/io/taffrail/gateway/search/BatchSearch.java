@@ -2,6 +2,7 @@ package io.taffrail.gateway.search;
 
 import io.taffrail.gateway.filter.RecordMatcher;
 import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.stream.LargeRecordTurn;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
@@ -27,6 +28,7 @@ final class BatchSearch implements AutoCloseable {
     }
 
     private final RecordMatcher matcher;
+    private final LargeRecordTurn turn = new LargeRecordTurn();
     private BatchReader reader = Read.newReader();
 
     /** Everything before it was searched. */
@@ -48,7 +50,7 @@ final class BatchSearch implements AutoCloseable {
         next = from;
         int at = batches.position();
         boolean goesOn = true;
-        try {
+        try (turn) {
             while (goesOn && next < to && header.wrapIfWhole(batches, at)) {
                 goesOn = searchBatch(header, batches, at, from, to, match);
                 at += header.sizeInBytes();
@@ -75,7 +77,7 @@ final class BatchSearch implements AutoCloseable {
             reader.open(batches, at);
             boolean isWanted = mayMatch();
             boolean hasMore = true;
-            while (hasMore && reader.next()) {
+            while (hasMore && turn.next(reader)) {
                 if (!isWanted) {
                     isWanted = matcher.isEncoded(reader);
                     if (!isWanted && reader.valueLength() >= 0) {

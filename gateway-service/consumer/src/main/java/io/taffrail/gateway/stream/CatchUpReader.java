@@ -39,7 +39,8 @@ final class CatchUpReader {
         if (known != null && known.covers(partition, offset)) {
             return Answer.of(known);
         }
-        return switch (new ReadCursor(reader, partition, offset).read(fetchBytes, 0).join()) {
+        Read rest = known == null ? null : known.rest(partition, offset);
+        return switch (rest == null ? fetch(partition, offset) : rest) {
             case Read.Records records -> {
                 FetchedChunk chunk = FetchedChunk.of(records, schemas);
                 last = new WeakReference<>(chunk);
@@ -51,5 +52,9 @@ final class CatchUpReader {
                             "offset " + offset + " of " + partition + " is not readable yet");
             case Read.Failure failure -> Answer.refused(failure.why());
         };
+    }
+
+    private Read fetch(TopicPartition partition, long offset) {
+        return new ReadCursor(reader, partition, offset).read(fetchBytes, 0).join();
     }
 }

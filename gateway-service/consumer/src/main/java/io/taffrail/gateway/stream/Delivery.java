@@ -1,5 +1,6 @@
 package io.taffrail.gateway.stream;
 
+import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.stream.Subscription.Cursor;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
@@ -20,6 +21,7 @@ final class Delivery {
     private final SubscribeOptions options;
     private final Subscription subscription;
     private final RecordSink sink;
+    private final EncodingMemory memory;
     private final LongSupplier nanoTime;
     private final BooleanSupplier isStopped;
     private long lastSentNs;
@@ -30,19 +32,35 @@ final class Delivery {
             SubscribeOptions options,
             Subscription subscription,
             RecordSink sink,
+            EncodingMemory memory,
             LongSupplier nanoTime,
             BooleanSupplier isStopped) {
         this.options = options;
         this.subscription = subscription;
         this.sink = sink;
+        this.memory = memory;
         this.nanoTime = nanoTime;
         this.isStopped = isStopped;
         this.lastSentNs = nanoTime.getAsLong();
     }
 
     /** Sends the records of the chunk from the cursor on. The rest waits for another round. */
-    void send(Cursor cursor, FetchedChunk chunk) throws IOException, CorruptBatchException {
-        EncodedRecords records = chunk.encoded(options.encoding());
+    void send(Cursor cursor, FetchedChunk fetched) throws IOException, CorruptBatchException {
+        Encoding encoding = options.encoding();
+        boolean isStored = encoding.framing() == Framing.BATCHES;
+        FetchedChunk chunk = isStored ? fetched.toBatchEnd() : fetched;
+        EncodedRecords cached = chunk.cached(encoding);
+        if (cached != null || isStored) {
+            send(cursor, chunk, cached == null ? chunk.encoded(encoding) : cached);
+            return;
+        }
+        try (ReservedMemory _ = memory.reserve(chunk)) {
+            send(cursor, chunk, chunk.encoded(encoding));
+        }
+    }
+
+    private void send(Cursor cursor, FetchedChunk chunk, EncodedRecords records)
+            throws IOException, CorruptBatchException {
         BitSet wanted = wanted(cursor, chunk);
         int at = chunk.recordAt(cursor.position());
         while (at < records.count() && subscription.maySend() && !isStopped.getAsBoolean()) {

@@ -1,5 +1,7 @@
 package io.taffrail.gateway.stream;
 
+import java.util.Arrays;
+
 /**
  * The records of one chunk in one encoding, as one array, in which record 0 starts at {@code begin}
  * and record i ends at {@code ends[i]}, so that any run of records is one range. Where records
@@ -7,6 +9,17 @@ package io.taffrail.gateway.stream;
  * bytes. Shared by all subscribers.
  */
 public record EncodedRecords(byte[] bytes, int begin, int[] ends, int count) {
+
+    /** The memory of both arrays, with their headers. */
+    public long memoryBytes() {
+        return 128L + bytes.length + 4L * ends.length;
+    }
+
+    /** A copy of the first records, which keeps no memory for the others. */
+    public EncodedRecords first(int records) {
+        return new EncodedRecords(
+                Arrays.copyOf(bytes, start(records)), begin, Arrays.copyOf(ends, records), records);
+    }
 
     public int start(int record) {
         return record == 0 ? begin : ends[record - 1];

@@ -7,8 +7,8 @@ package io.taffrail.gateway.stream;
  * @param fetchWaitMs how long a fetch at the end of a partition waits for records
  * @param ringBytes the record batches kept for subscribers of one partition that are slightly
  *     behind
- * @param memoryBytes what is kept for those of all partitions together, with what was worked out of
- *     the batches; as much again is for subscribers that are further behind
+ * @param memoryBytes what is kept for those of all partitions together, half for batches and half
+ *     for their encodings; as much again is for subscribers that are further behind
  */
 public record FeedLimits(int fetchBytes, int fetchWaitMs, long ringBytes, long memoryBytes) {
 
@@ -22,6 +22,16 @@ public record FeedLimits(int fetchBytes, int fetchWaitMs, long ringBytes, long m
     /** Bounds for one partition alone. */
     public FeedLimits(int fetchBytes, int fetchWaitMs, long ringBytes) {
         this(fetchBytes, fetchWaitMs, ringBytes, Long.MAX_VALUE);
+    }
+
+    /** The cached encodings of all partitions. */
+    long encodedBytes() {
+        return memoryBytes / 2;
+    }
+
+    /** The batches that are kept of one partition when so many are followed. */
+    long batchBytesOf(int partitions) {
+        return memoryBytesOf(partitions) / 2;
     }
 
     /** What is kept of one partition when so many are followed. */

@@ -5,70 +5,126 @@ import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.gateway.stream.ChunkSplitter.Range;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.LongStream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of one fetch, and its records in each encoding that a subscriber uses. The first
- * subscriber encodes them, and the others use the same bytes. Immutable except for these caches, so
- * any thread may use it.
+ * Records of one fetch, limited by their decoded size, and their bytes in each encoding that a
+ * subscriber uses. The first subscriber encodes them, and the others use the same bytes. A chunk
+ * may end before its fetch does, also inside a batch. Immutable except for its caches, so any
+ * thread may use it.
  */
 public final class FetchedChunk {
+
+    /** The decoded size of a chunk, unless it is a single larger record. */
+    static final int DECODED_BYTES_MAX = 1024 * 1024;
+
+    /** A decompressed record, and its JSON, which may be twice as large. */
+    private static final int HEAP_PER_DECODED_BYTE = 3;
 
     /** Further encodings and filters are computed for each subscriber, and not kept. */
     private static final int CACHED_MAX = 8;
 
+    private static final int OBJECT_BYTES = 256;
+
+    private final Read.Records read;
+    private final Range range;
     private final TopicPartition partition;
     private final KnownSchemas schemas;
     private final ByteBuffer batches;
-    private final int batchesEnd;
-    private final long[] offsets;
+    private final RecordOffsets offsets;
     private final long firstOffset;
     private final long nextOffset;
-    private final long endOffset;
-    private final ConcurrentHashMap<Encoding, EncodedRecords> encodings = new ConcurrentHashMap<>();
+    private final Consumer<EncodedRecords> onEncoded;
+    private final long memoryBytes;
+    private final ConcurrentHashMap<Encoding, WeakReference<EncodedRecords>> encodings =
+            new ConcurrentHashMap<>();
     private final ConcurrentHashMap<RecordFilter, BitSet> matches = new ConcurrentHashMap<>();
+    private volatile @Nullable WeakReference<FetchedChunk> toBatchEnd;
 
-    /** Written while the encodings are guarded. */
-    private volatile long memoryBytes;
-
-    private FetchedChunk(Read.Records read, KnownSchemas schemas, long[] offsets) {
+    private FetchedChunk(
+            Read.Records read,
+            Range range,
+            KnownSchemas schemas,
+            Consumer<EncodedRecords> onEncoded,
+            boolean isLast) {
+        this.read = read;
+        this.range = range;
         this.partition = read.partition();
         this.schemas = schemas;
         this.batches = read.fetched().batches();
-        var header = new BatchHeader();
-        int at = batches.position();
-        while (header.wrapIfWhole(batches, at)) {
-            at += header.sizeInBytes();
-        }
-        this.batchesEnd = at;
-        this.offsets = offsets;
-        this.firstOffset = read.fromOffset();
-        this.nextOffset = read.nextOffset();
-        this.endOffset = read.fetched().endOffset();
-        this.memoryBytes = batches.capacity() + 8L * offsets.length;
+        this.offsets = range.offsets();
+        this.firstOffset = range.firstOffset();
+        this.nextOffset = range.nextOffset();
+        this.onEncoded = onEncoded;
+        // The chunks of a fetch share its buffer, and a ring drops the last of them last.
+        this.memoryBytes = OBJECT_BYTES + offsets.memoryBytes() + (isLast ? batches.capacity() : 0);
     }
 
     /**
-     * Verifies the batches and indexes their records.
+     * Verifies and indexes the first records that were read; see {@link #nextOffset}.
      *
      * @param schemas that the records may have
      */
     public static FetchedChunk of(Read.Records read, KnownSchemas schemas)
             throws CorruptBatchException {
-        LongStream.Builder offsets = LongStream.builder();
-        read.forEach(record -> {
-            offsets.add(record.offset());
-            return true;
-        });
-        return new FetchedChunk(read, schemas, offsets.build().toArray());
+        return split(read, schemas, 1, _ -> {}).getFirst();
+    }
+
+    /**
+     * The same for up to that many chunks.
+     *
+     * @param onEncoded may keep a new encoding, which the chunk itself does not
+     */
+    static List<FetchedChunk> split(
+            Read.Records read,
+            KnownSchemas schemas,
+            int countMax,
+            Consumer<EncodedRecords> onEncoded)
+            throws CorruptBatchException {
+        List<Range> ranges = ChunkSplitter.split(read, DECODED_BYTES_MAX, countMax);
+        List<FetchedChunk> chunks = new ArrayList<>(ranges.size());
+        for (Range range : ranges) {
+            boolean isLast = chunks.size() == ranges.size() - 1;
+            chunks.add(new FetchedChunk(read, range, schemas, onEncoded, isLast));
+        }
+        return chunks;
+    }
+
+    /** What the same fetch has from that offset on, or null when it does not have the offset. */
+    public Read.@Nullable Records rest(TopicPartition asked, long offset) {
+        return offset >= firstOffset && offset < read.nextOffset() && asked.equals(partition)
+                ? new Read.Records(partition, read.fetched(), offset, read.nextOffset())
+                : null;
+    }
+
+    /** This chunk with the rest of its last batch, for {@link Framing#BATCHES} only. */
+    FetchedChunk toBatchEnd() throws CorruptBatchException {
+        if (range.wholeEnd() == range.end()) {
+            return this;
+        }
+        WeakReference<FetchedChunk> known = toBatchEnd;
+        FetchedChunk whole = known == null ? null : known.get();
+        if (whole == null) {
+            var last = new BatchHeader();
+            last.wrap(batches, range.wholeEnd());
+            var part = new Read.Records(partition, read.fetched(), firstOffset, last.nextOffset());
+            Range all = ChunkSplitter.split(part, Long.MAX_VALUE, 1).getFirst();
+            whole = new FetchedChunk(read, all, schemas, _ -> {}, true);
+            toBatchEnd = new WeakReference<>(whole);
+        }
+        return whole;
     }
 
     public TopicPartition partition() {
@@ -76,16 +132,16 @@ public final class FetchedChunk {
     }
 
     public int recordCount() {
-        return offsets.length;
+        return offsets.count();
     }
 
     public long offset(int record) {
-        return offsets[record];
+        return offsets.get(record);
     }
 
     /** The offset of that record, or that behind the chunk when it has no such record. */
     long offsetOrEnd(int record) {
-        return record < offsets.length ? offsets[record] : nextOffset;
+        return record < offsets.count() ? offsets.get(record) : nextOffset;
     }
 
     boolean covers(TopicPartition asked, long offset) {
@@ -104,53 +160,68 @@ public final class FetchedChunk {
 
     /** Up to where there was something to read at the time of the fetch. */
     public long endOffset() {
-        return endOffset;
+        return read.fetched().endOffset();
     }
 
-    /** How much was fetched. */
+    /** The stored size of the batches that end in this chunk. */
     public int weightBytes() {
-        return batchesEnd - batches.position();
+        return range.wholeEnd() - range.begin();
     }
 
-    /** The memory of everything that is kept, with what was worked out for subscribers. */
+    /** About the size of the records as JSON. */
+    public long decodedBytes() {
+        return range.decodedBytes();
+    }
+
+    /** The memory to reserve for encoding the chunk. */
+    public long heapBytes() {
+        return range.end() - range.begin() + HEAP_PER_DECODED_BYTE * decodedBytes();
+    }
+
+    /** The memory that the chunk keeps, without its encodings. */
     long memoryBytes() {
         return memoryBytes;
     }
 
     /** The first record that is not below the offset; the count when there is none. */
     public int recordAt(long offset) {
-        int found = Arrays.binarySearch(offsets, offset);
-        return found >= 0 ? found : -found - 1;
+        return offsets.indexFrom(offset);
     }
 
+    /** The records in that encoding if they are still in memory, or null. */
+    @Nullable EncodedRecords cached(Encoding encoding) {
+        WeakReference<EncodedRecords> known = encodings.get(encoding);
+        return known == null ? null : known.get();
+    }
+
+    /** The records in that encoding. The caller has reserved {@link #heapBytes}. */
     public EncodedRecords encoded(Encoding encoding) throws CorruptBatchException {
-        EncodedRecords known = encodings.get(encoding);
-        if (known == null) {
-            // Guarded, so that a thousand subscribers that wake together encode once.
-            synchronized (encodings) {
-                known = encodings.get(encoding);
-                if (known == null) {
-                    known = encode(encoding);
-                    if (encodings.size() < CACHED_MAX) {
-                        encodings.put(encoding, known);
-                        // Whole batches are the fetched bytes themselves.
-                        boolean isFetched = encoding.framing() == Framing.BATCHES;
-                        memoryBytes += isFetched ? 0 : known.bytes().length;
-                        memoryBytes += 4L * offsets.length;
+        // Guarded, so that a thousand subscribers that wake together encode once.
+        synchronized (encodings) {
+            EncodedRecords known = cached(encoding);
+            if (known == null) {
+                boolean isStored = encoding.framing() == Framing.BATCHES;
+                known = isStored ? wholeBatches() : encode(encoding);
+                if (encodings.size() < CACHED_MAX || encodings.containsKey(encoding)) {
+                    encodings.put(encoding, new WeakReference<>(known));
+                    if (!isStored) {
+                        onEncoded.accept(known);
                     }
                 }
             }
+            return known;
         }
-        return known;
     }
 
     /** Which records pass the filter. */
     public BitSet matching(RecordFilter filter) throws CorruptBatchException {
         BitSet known = matches.get(filter);
         if (known == null) {
-            var passing = new BitSet(offsets.length);
+            var passing = new BitSet(recordCount());
             RecordMatcher matcher = filter.matcher(schemas);
-            walk((index, reader) -> passing.set(index, matcher.matches(reader)));
+            walk(
+                    run(0, recordCount()),
+                    (index, reader) -> passing.set(index, matcher.matches(reader)));
             known = passing;
             if (matches.size() < CACHED_MAX) {
                 matches.put(filter, known);
@@ -160,32 +231,43 @@ public final class FetchedChunk {
     }
 
     private EncodedRecords encode(Encoding encoding) throws CorruptBatchException {
-        if (encoding.framing() == Framing.BATCHES) {
-            return wholeBatches();
-        }
-        var out = new JsonBytes(weightBytes() + 160 * offsets.length + 16);
+        var out = new JsonBytes((int) Math.min(decodedBytes(), DECODED_BYTES_MAX));
         var encoder = new RecordEncoder(encoding, partition, schemas, out);
-        int[] ends = new int[offsets.length];
-        walk((index, reader) -> {
-            encoder.encode(reader);
-            ends[index] = out.size();
-        });
-        return new EncodedRecords(out.toByteArray(), 0, ends, offsets.length);
+        int[] ends = new int[recordCount()];
+        walk(
+                run(0, ends.length),
+                (index, reader) -> {
+                    encoder.encode(reader);
+                    ends[index] = out.size();
+                });
+        boolean isMostlyUnused = out.size() < out.array().length / 2;
+        return new EncodedRecords(
+                isMostlyUnused ? out.toByteArray() : out.array(), 0, ends, ends.length);
     }
 
-    /**
-     * Encodes records for one reader, which can take the bytes after each record. So highly
-     * compressed records need not fit into memory together.
-     */
-    public void encode(Encoding encoding, int from, int to, JsonBytes out, Runnable afterEach)
+    /** Encodes records for one reader, which can take the bytes after each record. */
+    public void encode(Encoding encoding, BitSet records, JsonBytes out, Runnable afterEach)
             throws CorruptBatchException {
         var encoder = new RecordEncoder(encoding, partition, schemas, out);
-        walk((index, reader) -> {
-            if (index >= from && index < to) {
-                encoder.encode(reader);
-                afterEach.run();
-            }
-        });
+        walk(
+                records,
+                (_, reader) -> {
+                    encoder.encode(reader);
+                    afterEach.run();
+                });
+    }
+
+    /** The same for the records from {@code from} up to but without {@code to}. */
+    public void encode(Encoding encoding, int from, int to, JsonBytes out, Runnable afterEach)
+            throws CorruptBatchException {
+        encode(encoding, run(from, to), out, afterEach);
+    }
+
+    /** The records from {@code from} up to but without {@code to}. */
+    public static BitSet run(int from, int to) {
+        var records = new BitSet(to);
+        records.set(from, to);
+        return records;
     }
 
     /**
@@ -196,11 +278,11 @@ public final class FetchedChunk {
         ByteBuffer stored = batches.hasArray() ? batches : copy(batches);
         int shift = stored.arrayOffset() + stored.position() - batches.position();
         var header = new BatchHeader();
-        int[] ends = new int[offsets.length];
+        int[] ends = new int[recordCount()];
         int begin = 0;
         int end = 0;
         int index = 0;
-        for (int at = batches.position(); at < batchesEnd; at += header.sizeInBytes()) {
+        for (int at = range.begin(); at < range.end(); at += header.sizeInBytes()) {
             header.wrap(batches, at);
             int next = header.isControl() ? index : recordAt(header.nextOffset());
             if (next == index) {
@@ -215,25 +297,46 @@ public final class FetchedChunk {
             ends[next - 1] = end;
             index = next;
         }
-        return new EncodedRecords(stored.array(), begin, ends, offsets.length);
+        return new EncodedRecords(stored.array(), begin, ends, ends.length);
     }
 
     private static ByteBuffer copy(ByteBuffer bytes) {
         return ByteBuffer.allocate(bytes.remaining()).put(bytes.duplicate()).flip();
     }
 
-    /** Shows each record of the chunk with its index. */
+    /** Shows each record of the chunk with its index, to a visitor that may wait for a lock. */
     public void walk(RecordVisitor visitor) throws CorruptBatchException {
+        walk(null, recordCount(), visitor);
+    }
+
+    /** Shows these records, to a visitor that does not wait; see {@link LargeRecordTurn}. */
+    public void walk(BitSet records, RecordVisitor visitor) throws CorruptBatchException {
+        try (var turn = new LargeRecordTurn()) {
+            walk(
+                    turn,
+                    records.length(),
+                    (index, record) -> {
+                        if (records.get(index)) {
+                            visitor.visit(index, record);
+                        }
+                    });
+        }
+    }
+
+    private void walk(@Nullable LargeRecordTurn turn, int count, RecordVisitor visitor)
+            throws CorruptBatchException {
         var header = new BatchHeader();
         int index = 0;
         try (var reader = Read.newReader()) {
-            for (int at = batches.position(); at < batchesEnd; at += header.sizeInBytes()) {
+            for (int at = range.begin();
+                    index < count && at < range.end();
+                    at += header.sizeInBytes()) {
                 header.wrap(batches, at);
-                if (header.isControl() || header.lastOffset() < firstOffset) {
+                if (header.isControl()) {
                     continue;
                 }
                 reader.open(batches, at);
-                while (reader.next()) {
+                while (index < count && (turn == null ? reader.next() : turn.next(reader))) {
                     if (reader.offset() >= firstOffset) {
                         visitor.visit(index++, reader);
                     }

@@ -41,6 +41,9 @@ public final class RecordEncoder {
     private static final byte[] NULL = ascii("null");
     private static final byte[] NO_BYTES = {};
 
+    /** A control character takes six bytes in JSON. Above this size text may only double. */
+    private static final int ESCAPED_BYTES_MAX = 16 * 1024 * 1024;
+
     private final Encoding encoding;
     private final JsonBytes out;
     private final IsoTime time = new IsoTime();
@@ -148,7 +151,7 @@ public final class RecordEncoder {
         boolean isText =
                 !isJson
                         && (format == DataFormat.AUTO || format == DataFormat.STRING)
-                        && Utf8.isValid(bytes, from, to);
+                        && isText(bytes, from, to);
         if (isJson) {
             out.jsonOnOneLine(bytes, from, to);
         } else if (isText) {
@@ -163,13 +166,26 @@ public final class RecordEncoder {
             if (format == DataFormat.JSON) {
                 decodeError = of.name() + " is not JSON";
             } else if (format == DataFormat.STRING) {
-                decodeError = of.name() + " is not UTF-8";
+                decodeError =
+                        of.name()
+                                + (Utf8.isValid(bytes, from, to)
+                                        ? " exceeds "
+                                                + ESCAPED_BYTES_MAX
+                                                + " bytes as a JSON string"
+                                        : " is not UTF-8");
             } else if (format.isNumber()) {
                 decodeError = of.name() + " does not have " + format.numberBytes() + " bytes";
             } else if (format.needsSchema()) {
                 decodeError = of.name() + " has no schema that is known";
             }
         }
+    }
+
+    private static boolean isText(byte[] bytes, int from, int to) {
+        long escapedMax = Math.max(ESCAPED_BYTES_MAX, 2L * (to - from) + 2);
+        return Utf8.isValid(bytes, from, to)
+                && (6L * (to - from) < escapedMax
+                        || JsonBytes.stringBytes(bytes, from, to) <= escapedMax);
     }
 
     private void base64(byte[] bytes, int from, int to) {
@@ -211,7 +227,7 @@ public final class RecordEncoder {
             return;
         }
         byte[] bytes = copyOf(value);
-        if (Utf8.isValid(bytes, 0, bytes.length)) {
+        if (isText(bytes, 0, bytes.length)) {
             out.string(bytes, 0, bytes.length);
         } else {
             out.raw(BASE64).base64(bytes, 0, bytes.length).raw((byte) '"').raw((byte) '}');

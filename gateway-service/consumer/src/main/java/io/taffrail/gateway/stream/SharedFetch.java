@@ -10,6 +10,7 @@ import io.taffrail.protocol.records.CorruptBatchException;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +32,13 @@ final class SharedFetch {
     private final KnownSchemas schemas;
     private final FeedLimits limits;
     private final IntSupplier followed;
+    private final AtomicLong keptOfAll;
+    private final EncodingMemory encodings;
     private final Set<Wakeup> subscribers = ConcurrentHashMap.newKeySet();
     private volatile boolean isStopped;
+
+    /** The memory of the ring; belongs to the thread of the fetch. */
+    private long keptBytes;
 
     private volatile Ring ring = new Ring(NO_CHUNKS, -1, -1, null);
 
@@ -49,17 +55,28 @@ final class SharedFetch {
         @Nullable FetchedChunk covering(long offset) {
             return FetchedChunk.covering(chunks, offset);
         }
+
+        /** Whether a subscriber at that offset needs no fetch of its own. */
+        boolean serves(long offset) {
+            return offset == endOffset
+                    || (offset >= startOffset && offset < endOffset && chunks.length > 0);
+        }
     }
 
     /**
      * @param followed how many partitions share the memory
+     * @param keptOfAll counts the memory of all rings
      */
     SharedFetch(
             TopicPartition partition,
             PartitionReader reader,
             KnownSchemas schemas,
             FeedLimits limits,
-            IntSupplier followed) {
+            IntSupplier followed,
+            AtomicLong keptOfAll,
+            EncodingMemory encodings) {
+        this.keptOfAll = keptOfAll;
+        this.encodings = encodings;
         this.schemas = schemas;
         this.followed = followed;
         this.partition = partition;
@@ -99,6 +116,7 @@ final class SharedFetch {
                 fetch();
             }
         }
+        keptOfAll.addAndGet(-keptBytes);
     }
 
     private void findEnd() {
@@ -119,20 +137,30 @@ final class SharedFetch {
     }
 
     private void append(Read.Records records) {
-        FetchedChunk chunk;
+        FetchedChunk[] added;
         try {
-            chunk = FetchedChunk.of(records, schemas);
+            added =
+                    FetchedChunk.split(records, schemas, CHUNKS_MAX, encodings::cache)
+                            .toArray(NO_CHUNKS);
         } catch (CorruptBatchException e) {
             fail(Read.corrupt(e));
             return;
         }
+        long endOffset = added[added.length - 1].nextOffset();
+        long addedBytes = memoryBytes(added);
+        if (addedBytes > limits.batchBytesOf(followed.getAsInt())
+                && keptOfAll.get() - keptBytes + addedBytes > limits.memoryBytes()) {
+            // No room for these: subscribers fetch them themselves, and have not fallen behind.
+            replace(NO_CHUNKS, records.fromOffset(), endOffset);
+            return;
+        }
         FetchedChunk[] before = ring.chunks();
-        FetchedChunk[] all = Arrays.copyOf(before, before.length + 1);
-        all[before.length] = chunk;
-        // Subscribers have not seen the newest yet, however large it is.
+        FetchedChunk[] all = Arrays.copyOf(before, before.length + added.length);
+        System.arraycopy(added, 0, all, before.length, added.length);
+        // Subscribers have not seen the newest yet, so they may exceed the partition's share.
         FetchedChunk[] after =
                 Arrays.copyOfRange(all, Math.min(firstKept(all), before.length), all.length);
-        replace(after, after[0].firstOffset(), chunk.nextOffset());
+        replace(after, after[0].firstOffset(), endOffset);
     }
 
     /** Nothing new came for a while, and more partitions may share the memory than before. */
@@ -142,13 +170,13 @@ final class SharedFetch {
         if (from > 0) {
             long startOffset = from < all.length ? all[from].firstOffset() : ring.endOffset();
             FetchedChunk[] kept = Arrays.copyOfRange(all, from, all.length);
-            ring = new Ring(kept, startOffset, ring.endOffset(), null);
+            set(new Ring(kept, startOffset, ring.endOffset(), null));
         }
     }
 
     /** From which of the chunks on there is room for all that follow. */
     private int firstKept(FetchedChunk[] chunks) {
-        long memoryBytesMax = limits.memoryBytesOf(followed.getAsInt());
+        long memoryBytesMax = limits.batchBytesOf(followed.getAsInt());
         long batchBytes = 0;
         long memoryBytes = 0;
         for (int i = chunks.length - 1; i >= 0; i--) {
@@ -163,10 +191,16 @@ final class SharedFetch {
         return 0;
     }
 
-    /** The memory of the chunks that are there now. */
-    long keptBytes() {
+    private void set(Ring next) {
+        long bytes = memoryBytes(next.chunks());
+        keptOfAll.addAndGet(bytes - keptBytes);
+        keptBytes = bytes;
+        ring = next;
+    }
+
+    private static long memoryBytes(FetchedChunk[] chunks) {
         long bytes = 0;
-        for (FetchedChunk chunk : ring.chunks()) {
+        for (FetchedChunk chunk : chunks) {
             bytes += chunk.memoryBytes();
         }
         return bytes;
@@ -181,12 +215,12 @@ final class SharedFetch {
     }
 
     private void fail(Rejected rejected) {
-        ring = new Ring(NO_CHUNKS, ring.startOffset(), ring.endOffset(), rejected);
+        set(new Ring(NO_CHUNKS, ring.startOffset(), ring.endOffset(), rejected));
         wakeAll();
     }
 
     private void replace(FetchedChunk[] chunks, long startOffset, long endOffset) {
-        ring = new Ring(chunks, startOffset, endOffset, null);
+        set(new Ring(chunks, startOffset, endOffset, null));
         wakeAll();
     }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The shared fetches of this gateway: one begins with a partition's first subscriber and ends with
@@ -21,6 +22,8 @@ public final class SharedFetches {
     private final FeedLimits limits;
     private final KnownSchemas schemas;
     private final Semaphore catchUpReads;
+    private final EncodingMemory encodings;
+    private final AtomicLong ringBytes = new AtomicLong();
     private final Map<Feed, SharedFetch> fetches = new HashMap<>();
     private final Set<SubscriptionRunner> running = ConcurrentHashMap.newKeySet();
     private volatile int size;
@@ -41,6 +44,7 @@ public final class SharedFetches {
         this.committed = reader.of(Isolation.COMMITTED);
         this.uncommitted = reader.of(Isolation.UNCOMMITTED);
         this.limits = limits;
+        this.encodings = new EncodingMemory(limits);
         this.catchUpReads = new Semaphore(limits.catchUpReads());
     }
 
@@ -51,7 +55,15 @@ public final class SharedFetches {
         if (fetch == null || fetch.ring().failure() != null) {
             // A failed fetch has ended its subscriptions. A new subscriber may find the topic
             // created again.
-            fetch = new SharedFetch(partition, reader(isolation), schemas, limits, this::size);
+            fetch =
+                    new SharedFetch(
+                            partition,
+                            reader(isolation),
+                            schemas,
+                            limits,
+                            this::size,
+                            ringBytes,
+                            encodings);
             fetches.put(feed, fetch);
             size = fetches.size();
             fetch.start();
@@ -80,6 +92,7 @@ public final class SharedFetches {
     /** Lets subscriptions look at what depends on time; called about once a second. */
     public void tick() {
         running.forEach(SubscriptionRunner::tick);
+        encodings.tick();
     }
 
     /** How many partitions are followed. */
@@ -88,8 +101,8 @@ public final class SharedFetches {
     }
 
     /** The memory that is kept for subscribers that are slightly behind. */
-    public synchronized long keptBytes() {
-        return fetches.values().stream().mapToLong(SharedFetch::keptBytes).sum();
+    public long keptBytes() {
+        return ringBytes.get() + encodings.cachedBytes();
     }
 
     /** Reads committed records. */
@@ -104,6 +117,10 @@ public final class SharedFetches {
     /** The schemas that what is read may have. */
     public KnownSchemas schemas() {
         return schemas;
+    }
+
+    EncodingMemory encodings() {
+        return encodings;
     }
 
     FeedLimits limits() {

@@ -9,8 +9,8 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.CorruptBatchException;
+import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -45,8 +45,8 @@ public final class StatelessReader {
         return new StatelessReader(reader.of(isolation), schemas);
     }
 
-    /** A run of records of one chunk. */
-    public record Slice(FetchedChunk chunk, int from, int to) {}
+    /** Some records of one chunk, by their indexes. */
+    public record Slice(FetchedChunk chunk, BitSet records) {}
 
     /**
      * Reads about {@code bytesMax} bytes, and gives up to {@code limit} records of them.
@@ -81,6 +81,9 @@ public final class StatelessReader {
         private long bytesLeft;
         private boolean hasBegun;
         private boolean hasRecords;
+
+        /** Weak, since no memory is reserved between two reads. */
+        private WeakReference<@Nullable FetchedChunk> last = new WeakReference<>(null);
 
         private Reading(
                 Map<TopicPartition, Long> positions,
@@ -127,8 +130,7 @@ public final class StatelessReader {
             List<Slice> slices = List.of();
             while (slices.isEmpty() && !isEnded()) {
                 TopicPartition partition = partitions.element();
-                var cursor = new ReadCursor(reader, partition, next.getOrDefault(partition, 0L));
-                switch (cursor.next((int) Math.min(bytesLeft, fetchBytes))) {
+                switch (read(partition, (int) Math.min(bytesLeft, fetchBytes))) {
                     case Read.Records records -> {
                         try {
                             slices = take(FetchedChunk.of(records, schemas));
@@ -147,6 +149,15 @@ public final class StatelessReader {
             return Answer.of(slices);
         }
 
+        private Read read(TopicPartition partition, int fetchBytes) {
+            long position = next.getOrDefault(partition, 0L);
+            FetchedChunk known = last.get();
+            Read rest = known == null ? null : known.rest(partition, position);
+            return rest == null
+                    ? new ReadCursor(reader, partition, position).next(fetchBytes)
+                    : rest;
+        }
+
         /**
          * A leader with too few replicas may not know its end for long. A short page is still
          * correct.
@@ -161,9 +172,10 @@ public final class StatelessReader {
             TopicPartition partition = chunk.partition();
             long end = endOf(partition);
             int count = chunk.recordAt(end);
-            List<Slice> taken = runs(chunk, count, left, filter);
-            int takenCount = taken.stream().mapToInt(each -> each.to() - each.from()).sum();
-            int to = takenCount < left ? count : taken.getLast().to();
+            BitSet taken = first(chunk, count, left, filter);
+            int takenCount = taken.cardinality();
+            int to = takenCount < left ? count : taken.length();
+            last = new WeakReference<>(chunk);
             left -= takenCount;
             hasRecords |= takenCount > 0;
             bytesLeft -= chunk.weightBytes();
@@ -172,7 +184,7 @@ public final class StatelessReader {
             if (after >= end) {
                 partitions.remove();
             }
-            return taken;
+            return taken.isEmpty() ? List.of() : List.of(new Slice(chunk, taken));
         }
 
         private long endOf(TopicPartition partition) {
@@ -180,28 +192,16 @@ public final class StatelessReader {
         }
     }
 
-    /**
-     * The first runs of records before {@code end} that pass, of no more than {@code limit} records
-     * in all.
-     */
-    private static List<Slice> runs(
+    /** The first records before {@code end} that pass, no more than {@code limit}. */
+    private static BitSet first(
             FetchedChunk chunk, int end, int limit, @Nullable RecordFilter filter)
             throws CorruptBatchException {
         if (filter == null) {
-            int to = Math.min(end, limit);
-            return to == 0 ? List.of() : List.of(new Slice(chunk, 0, to));
+            return FetchedChunk.run(0, Math.min(end, limit));
         }
-        BitSet passing = chunk.matching(filter);
-        List<Slice> runs = new ArrayList<>();
-        int left = limit;
-        int from = passing.nextSetBit(0);
-        while (from >= 0 && from < end && left > 0) {
-            int to = Math.min(Math.min(passing.nextClearBit(from), end), from + left);
-            runs.add(new Slice(chunk, from, to));
-            left -= to - from;
-            from = passing.nextSetBit(to);
-        }
-        return runs;
+        var taken = new BitSet();
+        chunk.matching(filter).get(0, end).stream().limit(limit).forEach(taken::set);
+        return taken;
     }
 
     /**

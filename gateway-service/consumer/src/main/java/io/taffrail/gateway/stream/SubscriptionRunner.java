@@ -71,7 +71,14 @@ public final class SubscriptionRunner {
         this.options = options;
         this.subscription = subscription;
         this.sink = sink;
-        this.delivery = new Delivery(options, subscription, sink, nanoTime, () -> isStopped);
+        this.delivery =
+                new Delivery(
+                        options,
+                        subscription,
+                        sink,
+                        fetches.encodings(),
+                        nanoTime,
+                        () -> isStopped);
         this.catchUpReader =
                 new CatchUpReader(
                         fetches.reader(options.isolation()),
@@ -270,7 +277,7 @@ public final class SubscriptionRunner {
         if (ring.startOffset() < 0) {
             return false;
         }
-        if (position >= ring.startOffset() && position <= ring.endOffset()) {
+        if (ring.serves(position)) {
             subscription.joined(cursor);
             return send(cursor, ring.covering(position));
         }

@@ -80,7 +80,7 @@ class CompactedLogTest {
             while (!reading.isEnded()) {
                 var slices = (Answer.Given<List<Slice>>) reading.read(1);
                 for (Slice slice : slices.value()) {
-                    read.addAll(offsets(slice.chunk()).subList(slice.from(), slice.to()));
+                    slice.records().stream().mapToObj(slice.chunk()::offset).forEach(read::add);
                 }
             }
             next = reading.next().nextOffsets();

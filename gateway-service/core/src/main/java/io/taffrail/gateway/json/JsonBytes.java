@@ -10,6 +10,12 @@ public final class JsonBytes {
 
     private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 
+    /** Above this size the array grows by a quarter, and strings are measured first. */
+    private static final int LARGE_BYTES = 1024 * 1024;
+
+    /** A multiple of 3, so that only the last block has padding. */
+    private static final int BASE64_BLOCK_BYTES = 48 * 1024;
+
     private byte[] bytes;
     private int size;
 
@@ -109,7 +115,8 @@ public final class JsonBytes {
 
     /** A JSON string of bytes that are valid UTF-8. */
     public JsonBytes string(byte[] utf8, int from, int to) {
-        ensure(to - from + 2);
+        boolean isLarge = to - from > LARGE_BYTES;
+        ensure(isLarge ? Math.toIntExact(stringBytes(utf8, from, to)) : to - from + 2);
         bytes[size++] = '"';
         for (int i = from; i < to; i++) {
             byte b = utf8[i];
@@ -127,6 +134,20 @@ public final class JsonBytes {
         ensure(1);
         bytes[size++] = '"';
         return this;
+    }
+
+    /** The size of these bytes as a JSON string. */
+    public static long stringBytes(byte[] utf8, int from, int to) {
+        long size = to - from + 2L;
+        for (int i = from; i < to; i++) {
+            byte b = utf8[i];
+            if (b == '"' || b == '\\' || b == '\n' || b == '\r' || b == '\t') {
+                size++;
+            } else if (b >= 0 && b < 0x20) {
+                size += 5;
+            }
+        }
+        return size;
     }
 
     private void control(byte b) {
@@ -160,13 +181,20 @@ public final class JsonBytes {
 
     /** The standard alphabet with padding, without quotes. */
     public JsonBytes base64(byte[] source, int from, int to) {
-        ByteBuffer encoded = Base64.getEncoder().encode(ByteBuffer.wrap(source, from, to - from));
-        return raw(encoded.array(), encoded.arrayOffset(), encoded.remaining());
+        ensure(4 * Math.ceilDiv(to - from, 3));
+        for (int at = from; at < to; at += BASE64_BLOCK_BYTES) {
+            var block = ByteBuffer.wrap(source, at, Math.min(BASE64_BLOCK_BYTES, to - at));
+            ByteBuffer encoded = Base64.getEncoder().encode(block);
+            raw(encoded.array(), encoded.arrayOffset(), encoded.remaining());
+        }
+        return this;
     }
 
     private void ensure(int more) {
         if (bytes.length - size < more) {
-            bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, size + more));
+            int needed = size + more;
+            int grown = needed > LARGE_BYTES ? needed + needed / 4 : 2 * bytes.length;
+            bytes = Arrays.copyOf(bytes, Math.max(grown, needed));
         }
     }
 }

@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where key indexes are stored: on the heap up to a share of it, and beyond that in files. Any
- * thread.
+ * Where key indexes and unsent output are stored: on the heap up to a share of it, and beyond that
+ * in files. Any thread.
  */
 public final class IndexSpace {
 
@@ -55,7 +55,7 @@ public final class IndexSpace {
     }
 
     /** Null when there is no room. */
-    @Nullable Block allocate(long bytes) {
+    public @Nullable Block allocate(long bytes) {
         if (heapBytes.addAndGet(bytes) > heapBytesMax && files != null) {
             heapBytes.addAndGet(-bytes);
             return files.allocate(bytes);

@@ -61,7 +61,13 @@ final class FoundRecords implements Findings {
         encoder.encode(record);
         if (part.size() >= PART_BYTES) {
             isReserved = isReserved || held.reserveAtOnce(HELD_BYTES_MAX);
-            if (isReserved) {
+            if (part.size() > HELD_BYTES_MAX) {
+                // A large record leaves the heap before the next search has its turn.
+                hold();
+                part = new JsonBytes(PART_BYTES_AT_REST);
+                encoder = null;
+                isReserved = true;
+            } else if (isReserved) {
                 hold();
             }
         }
@@ -94,6 +100,7 @@ final class FoundRecords implements Findings {
             hold();
             // The client may be slow, and a record may have been large.
             part = new JsonBytes(PART_BYTES_AT_REST);
+            encoder = null;
             held.cut(Math.max(0, held.size() - withoutLast));
             held.writeTo(out);
             held.close();

@@ -3,6 +3,7 @@ package io.taffrail.gateway.rest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.stream.EncodedRecords;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.RecordSink;
@@ -26,18 +27,29 @@ final class HttpStreamSink implements RecordSink {
     private static final int WAITING_BYTES_MAX = 64 * 1024;
     private static final int WAITING_BYTES_AT_REST = 1024;
 
+    /** More than this waits in the spool, so that a stalled client holds little of the heap. */
+    private static final int UNSPOOLED_BYTES_MAX = 4 * 1024;
+
     private final OutputStream out;
+    private final Spool.Queue spooled;
     private final boolean isEvents;
     private JsonBytes waiting = new JsonBytes(WAITING_BYTES_AT_REST);
     private int idleSeconds;
 
-    HttpStreamSink(OutputStream out, boolean isEvents) {
+    HttpStreamSink(OutputStream out, boolean isEvents, Spool spool) {
+        this.spooled = spool.newQueue();
         this.out = out;
         this.isEvents = isEvents;
     }
 
     @Override
     public boolean hasRoom() throws IOException {
+        try {
+            spooled.writeTo(this::write, UNSPOOLED_BYTES_MAX);
+        } catch (IOException | RuntimeException e) {
+            spooled.discard();
+            throw e;
+        }
         out.write(waiting.array(), 0, waiting.size());
         waiting.clear();
         return true;
@@ -45,23 +57,40 @@ final class HttpStreamSink implements RecordSink {
 
     @Override
     public int records(
-            FetchedChunk chunk, EncodedRecords records, int from, int to, Subscription resume) {
-        if (waiting.size() >= WAITING_BYTES_MAX) {
+            FetchedChunk chunk, EncodedRecords records, int from, int to, Subscription resume)
+            throws IOException {
+        if (spooled.size() >= WAITING_BYTES_MAX) {
             return from;
         }
         idleSeconds = 0;
         if (!isEvents) {
-            waiting.raw(records.bytes(), records.start(from), records.length(from, to));
+            add(records.bytes(), records.start(from), records.length(from, to));
             return to;
         }
         // Each event carries the whole position, since the browser remembers only the last id.
         var ids = new EventIds(resume.resumeToken().nextOffsets(), chunk.partition());
         for (int i = from; i < to; i++) {
             long next = i + 1 < to ? chunk.offset(i + 1) : ids.ownNextOffset();
-            waiting.raw(ids.line(next));
-            waiting.raw(records.bytes(), records.start(i), records.length(i, i + 1));
+            byte[] id = ids.line(next);
+            add(id, 0, id.length);
+            add(records.bytes(), records.start(i), records.length(i, i + 1));
         }
         return to;
+    }
+
+    private void add(byte[] bytes, int from, int length) throws IOException {
+        if (waiting.size() + length <= UNSPOOLED_BYTES_MAX) {
+            waiting.raw(bytes, from, length);
+        } else {
+            spooled.append(waiting.array(), 0, waiting.size());
+            waiting.clear();
+            spooled.append(bytes, from, length);
+        }
+    }
+
+    private int write(byte[] bytes, int from, int length) throws IOException {
+        out.write(bytes, from, length);
+        return length;
     }
 
     @Override

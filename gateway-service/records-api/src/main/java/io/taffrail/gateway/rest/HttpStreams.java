@@ -1,6 +1,7 @@
 package io.taffrail.gateway.rest;
 
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.memory.Spool;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -13,11 +14,18 @@ public final class HttpStreams {
     private static final int KEPT_REQUEST = 16;
 
     private final ConnectionBound bound;
+    private final Spool spool;
     private final AtomicInteger open = new AtomicInteger();
     private final AtomicLong refused = new AtomicLong();
 
-    public HttpStreams(ConnectionBound bound) {
+    public HttpStreams(ConnectionBound bound, Spool spool) {
         this.bound = bound;
+        this.spool = spool;
+    }
+
+    /** Stores what the clients have not read yet. */
+    public Spool spool() {
+        return spool;
     }
 
     /** The place of one stream, until it is closed. */

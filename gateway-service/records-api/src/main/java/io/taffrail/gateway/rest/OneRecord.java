@@ -9,12 +9,14 @@ import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.Framing;
+import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +27,8 @@ final class OneRecord {
     /** A batch comes whole, however little is asked for. */
     private static final int FETCH_BYTES = 1024;
 
-    private static final int HEAP_PER_FETCHED_BYTE = 4;
+    /** Reserved until the size of the batch is known. */
+    private static final int HEAP_BYTES = 64 * 1024;
 
     private final PartitionReader reader;
     private final KnownSchemas schemas;
@@ -41,16 +44,54 @@ final class OneRecord {
             throws IOException, InterruptedException {
         long offset = offset(offsetText);
         Encoding encoding = SubscribeQuery.encoding(call, Framing.LINE);
-        byte[] json;
-        try (ReservedMemory heap = memory.reading().takeToGoOn(FETCH_BYTES)) {
-            json = find(partition, offset, SubscribeQuery.isolation(call), encoding, heap);
+        Isolation isolation = SubscribeQuery.isolation(call);
+        // Outside of the heap, since the client may not read it.
+        try (HeldBytes json = memory.hold()) {
+            long missingBytes = hold(partition, offset, isolation, encoding, json, false);
+            if (missingBytes > 0) {
+                Rejected refusal = json.reserve(missingBytes);
+                if (refusal != null) {
+                    throw new ProblemException(Problem.of(refusal));
+                }
+                var _ = hold(partition, offset, isolation, encoding, json, true);
+            }
+            if (json.size() == 0) {
+                throw new ProblemException(Problem.notFound(absence(partition, offset)));
+            }
+            call.response().setStatus(200);
+            call.response().setContentType("application/json");
+            call.response().setContentLengthLong(json.size());
+            json.writeTo(call.response().getOutputStream());
+        }
+    }
+
+    /**
+     * Adds the record to what is held, if there is one.
+     *
+     * @return how many bytes must be reserved first, or 0
+     */
+    private long hold(
+            TopicPartition partition,
+            long offset,
+            Isolation isolation,
+            Encoding encoding,
+            HeldBytes held,
+            boolean isReserved)
+            throws InterruptedException {
+        try (ReservedMemory heap = memory.reading().takeToGoOn(HEAP_BYTES)) {
+            JsonBytes json = find(partition, offset, isolation, encoding, heap);
+            if (json == null) {
+                return 0;
+            }
+            boolean isSmall = json.size() <= HeldBytes.FIRST_BYTES;
+            if (!isSmall && !isReserved && !held.reserveAtOnce(json.size())) {
+                return json.size();
+            }
+            held.append(json.array(), 0, json.size());
+            return 0;
         } catch (CorruptBatchException e) {
             throw ProxyRecords.corrupt(e);
         }
-        if (json == null) {
-            throw new ProblemException(Problem.notFound(absence(partition, offset)));
-        }
-        call.json(200, json);
     }
 
     private static long offset(String text) {
@@ -66,7 +107,7 @@ final class OneRecord {
                 Problem.badRequest("offset " + text + " is not a number from 0"));
     }
 
-    private byte @Nullable [] find(
+    private @Nullable JsonBytes find(
             TopicPartition partition,
             long offset,
             Isolation isolation,
@@ -78,13 +119,13 @@ final class OneRecord {
             case Read.Failure failure -> throw new ProblemException(Problem.of(failure.why()));
             case Read.Records records -> {
                 FetchedChunk chunk = FetchedChunk.of(records, schemas);
-                heap.adjust(HEAP_PER_FETCHED_BYTE * (long) chunk.weightBytes());
+                heap.adjust(chunk.heapBytes());
                 if (chunk.recordCount() == 0 || chunk.offset(0) != offset) {
                     yield null;
                 }
                 var out = new JsonBytes(1024);
                 chunk.encode(encoding, 0, 1, out, () -> {});
-                yield out.toByteArray();
+                yield out;
             }
         };
     }

@@ -31,7 +31,7 @@ record PageForm(
 
     static Elements encoded(Encoding encoding) {
         return (slice, out, afterEach) ->
-                slice.chunk().encode(encoding, slice.from(), slice.to(), out, afterEach);
+                slice.chunk().encode(encoding, slice.records(), out, afterEach);
     }
 
     String begin() {

@@ -222,9 +222,8 @@ final class Pages {
             List<Slice> slices, PageForm form, HeldBytes held, ReservedMemory heap) {
         var out = new JsonBytes(4096);
         for (Slice slice : slices) {
-            // A batch comes whole, however little was asked for.
-            long needed = HEAP_PER_FETCHED_BYTE * (long) slice.chunk().weightBytes();
-            heap.adjust(Math.max(heap.bytes(), needed));
+            // A batch comes whole, however little was asked for, and may be compressed.
+            heap.adjust(Math.max(heap.bytes(), slice.chunk().heapBytes()));
             try {
                 form.elements()
                         .write(

@@ -19,13 +19,13 @@ final class ProxyRecords {
     static void writeBinary(Slice slice, JsonBytes out, Runnable afterEach)
             throws CorruptBatchException {
         FetchedChunk chunk = slice.chunk();
-        chunk.walk((index, record) -> {
-            if (index >= slice.from() && index < slice.to()) {
-                append(out, chunk, record);
-                out.raw((byte) ',');
-                afterEach.run();
-            }
-        });
+        chunk.walk(
+                slice.records(),
+                (_, record) -> {
+                    append(out, chunk, record);
+                    out.raw((byte) ',');
+                    afterEach.run();
+                });
     }
 
     static ProblemException corrupt(CorruptBatchException e) {
@@ -53,8 +53,9 @@ final class ProxyRecords {
             out.ascii("null");
             return;
         }
-        byte[] copy = new byte[bytes.remaining()];
-        bytes.get(bytes.position(), copy);
-        out.raw((byte) '"').base64(copy, 0, copy.length).raw((byte) '"');
+        ByteBuffer data =
+                bytes.hasArray() ? bytes : ByteBuffer.allocate(bytes.remaining()).put(bytes).flip();
+        int from = data.arrayOffset() + data.position();
+        out.raw((byte) '"').base64(data.array(), from, from + data.remaining()).raw((byte) '"');
     }
 }

@@ -121,7 +121,13 @@ final class ReadEndpoint {
                 call,
                 framing,
                 () -> streams.enter(StreamConnection.isPossible(call)),
-                new RecordStream(subscriptions, groups, options, reader, framing == Framing.EVENT));
+                new RecordStream(
+                        subscriptions,
+                        groups,
+                        options,
+                        reader,
+                        streams.spool(),
+                        framing == Framing.EVENT));
     }
 
     private void page(HttpCall call, String topics) throws IOException, InterruptedException {

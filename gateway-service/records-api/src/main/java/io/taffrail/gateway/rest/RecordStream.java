@@ -4,6 +4,7 @@ import io.taffrail.gateway.consume.GroupOptions;
 import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.consume.GroupSubscription;
 import io.taffrail.gateway.consume.GroupSubscription.Notices;
+import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.SubscribeOptions;
 import io.taffrail.gateway.stream.Subscription;
@@ -28,6 +29,7 @@ final class RecordStream implements StreamConnection.Body {
 
     private final Subscriptions subscriptions;
     private final GroupServices groups;
+    private final Spool spool;
     private final SubscribeOptions options;
     private final Reader reader;
     private final boolean isEvents;
@@ -45,7 +47,9 @@ final class RecordStream implements StreamConnection.Body {
             GroupServices groups,
             SubscribeOptions options,
             Reader reader,
+            Spool spool,
             boolean isEvents) {
+        this.spool = spool;
         this.subscriptions = subscriptions;
         this.groups = groups;
         this.options = options;
@@ -63,7 +67,7 @@ final class RecordStream implements StreamConnection.Body {
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
-        var sink = new HttpStreamSink(out, isEvents);
+        var sink = new HttpStreamSink(out, isEvents, spool);
         return switch (reader) {
             case Reader.Alone(Subscription subscription) -> {
                 SubscriptionRunner alone = subscriptions.runner(options, subscription, sink);

@@ -184,16 +184,24 @@ final class TimeOrderedPages {
                 return 0;
             }
             FetchedChunk chunk = FetchedChunk.of(records, schemas);
-            heap.adjust(Math.max(heap.bytes(), HEAP_PER_FETCHED_BYTE * (long) chunk.weightBytes()));
-            BitSet passing = query.filter() == null ? null : chunk.matching(query.filter());
-            chunk.walk((index, record) -> {
-                boolean isWanted = passing == null || passing.get(index);
-                if (isWanted && record.offset() < end && upcoming.count() < knownMax) {
-                    int size = Math.max(0, record.keyLength()) + Math.max(0, record.valueLength());
-                    upcoming.add(record.offset(), record.timestamp(), size);
-                    upcoming.lookedUpTo(record.offset() + 1, false);
-                }
-            });
+            heap.adjust(Math.max(heap.bytes(), chunk.heapBytes()));
+            BitSet passing =
+                    query.filter() == null
+                            ? FetchedChunk.run(0, chunk.recordCount())
+                            : chunk.matching(query.filter());
+            chunk.walk(
+                    passing,
+                    (_, record) -> {
+                        if (record.offset() < end && upcoming.count() < knownMax) {
+                            int size =
+                                    Math.max(0, record.keyLength())
+                                            + Math.max(0, record.valueLength());
+                            // Headers may be most of a record.
+                            size = record.headerCount() == 0 ? size : record.recordBytes();
+                            upcoming.add(record.offset(), record.timestamp(), size);
+                            upcoming.lookedUpTo(record.offset() + 1, false);
+                        }
+                    });
             if (upcoming.count() < knownMax) {
                 boolean isLast = chunk.nextOffset() >= end;
                 upcoming.lookedUpTo(Math.min(chunk.nextOffset(), end), isLast);
@@ -216,9 +224,10 @@ final class TimeOrderedPages {
                 pages.of(query.isolation())
                         .readUpTo(selection.next(), query.positions(), query.filter());
         while (!reading.isEnded()) {
-            try (ReservedMemory _ =
+            try (ReservedMemory heap =
                     memory.reading().takeToGoOn(HEAP_PER_FETCHED_BYTE * (long) FETCH_BYTES_MAX)) {
                 for (Slice slice : ReadEndpoint.orProblem(reading.read(FETCH_BYTES_MAX))) {
+                    heap.adjust(Math.max(heap.bytes(), slice.chunk().heapBytes()));
                     PageForm.encoded(encoding)
                             .write(
                                     slice,

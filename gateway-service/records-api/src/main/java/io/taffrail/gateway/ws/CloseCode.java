@@ -15,6 +15,9 @@ public final class CloseCode {
     public static final int INTERNAL_ERROR = 1011;
     public static final int TRY_AGAIN_LATER = 1013;
     public static final int MALFORMED = 4400;
+    public static final int UNAUTHENTICATED = 4401;
+    public static final int FORBIDDEN = 4403;
+    public static final int SILENT = 4408;
     public static final int DUPLICATE_ID = 4409;
     public static final int SLOW_CONSUMER = 4410;
 
@@ -26,6 +29,13 @@ public final class CloseCode {
     /** That of an HTTP status. */
     public static int ofStatus(int status) {
         return OWN + status;
+    }
+
+    /** Whether a close frame may have this code (RFC 6455, section 7.4, and IANA's registry). */
+    static boolean isValid(int code) {
+        return (code >= NORMAL && code <= UNSUPPORTED_DATA)
+                || (code >= INVALID_UTF8 && code <= 1014)
+                || (code >= 3000 && code <= 4999);
     }
 
     /** What a close frame says: the code and as much of the reason as fits. */

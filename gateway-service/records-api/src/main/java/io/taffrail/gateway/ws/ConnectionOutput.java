@@ -4,12 +4,10 @@ import io.taffrail.gateway.tomcat.ReleasableBuffers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.apache.tomcat.util.net.NioChannel;
+import org.apache.tomcat.util.net.SocketEvent;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 
-/**
- * Writes to Tomcat's connection: by its buffer, blocking up to its write timeout, or past the
- * buffer, as much as the system takes at once.
- */
+/** Writes to Tomcat's connection past its buffer, as much as the system takes at once. */
 final class ConnectionOutput implements SocketOutput {
 
     /** The JDK copies what it writes out of the heap, and keeps that memory for its next write. */
@@ -22,20 +20,8 @@ final class ConnectionOutput implements SocketOutput {
     }
 
     @Override
-    public void write(byte[] bytes, int from, int length) throws IOException {
-        connection.write(true, bytes, from, length);
-    }
-
-    @Override
-    public void flush() throws IOException {
-        ReleasableBuffers.flush(connection);
-    }
-
-    @Override
     public int offer(byte[] bytes, int from, int length) throws IOException {
-        if (!(connection.getSocket() instanceof NioChannel channel)) {
-            return SocketOutput.super.offer(bytes, from, length);
-        }
+        NioChannel channel = (NioChannel) connection.getSocket();
         if (!isDrained() && (connection.flush(false) || !isEncryptedOut(channel))) {
             return 0;
         }
@@ -65,6 +51,11 @@ final class ConnectionOutput implements SocketOutput {
     @Override
     public void awaitRoom() {
         connection.registerWriteInterest();
+    }
+
+    @Override
+    public void resumeInput() {
+        connection.processSocket(SocketEvent.OPEN_READ, true);
     }
 
     @Override

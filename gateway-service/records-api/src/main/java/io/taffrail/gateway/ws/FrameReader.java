@@ -200,6 +200,15 @@ final class FrameReader {
         if (to - from == 1) {
             throw new FrameException(CloseCode.PROTOCOL_ERROR, "a close code has two bytes");
         }
-        return (input[from] & 0xff) << 8 | input[from + 1] & 0xff;
+        int code = (input[from] & 0xff) << 8 | input[from + 1] & 0xff;
+        if (!CloseCode.isValid(code)) {
+            throw new FrameException(
+                    CloseCode.PROTOCOL_ERROR,
+                    "close code " + code + " is not allowed: use 1000, or 3000 to 4999");
+        }
+        if (!Utf8.isValid(input, from + 2, to)) {
+            throw new FrameException(CloseCode.INVALID_UTF8, "a close reason is not UTF-8");
+        }
+        return code;
     }
 }

@@ -121,6 +121,7 @@ final class LagStreams {
             JsonBytes before = sent.put(group.group(), frame);
             if (before == null || !LagFrame.isSame(before, frame)) {
                 socket.send(frame);
+                socket.flush();
             }
         }
         for (String name : List.copyOf(sent.keySet())) {

@@ -1,7 +1,5 @@
 package io.taffrail.gateway.ws;
 
-import java.io.IOException;
-
 /** Hands a socket's messages to its session, and answers those that are the protocol's own. */
 final class MessageDispatcher implements FrameReader.Messages {
 
@@ -28,19 +26,12 @@ final class MessageDispatcher implements FrameReader.Messages {
 
     @Override
     public void ping(byte[] payload) {
-        if (socket.isClosed()) {
-            return;
-        }
-        try {
-            socket.pong(payload);
-        } catch (IOException e) {
-            socket.disconnect();
-        }
+        socket.control(Frames.pong(payload));
     }
 
     @Override
     public void pong() {
-        // A pong only shows that the client is alive, which the socket has noted already.
+        socket.heardPong();
     }
 
     @Override

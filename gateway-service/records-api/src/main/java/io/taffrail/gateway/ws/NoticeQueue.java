@@ -7,12 +7,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Frames from threads that must not block on a client. They are sent in their order, since a client
- * takes the later of two answers as the present state. Any thread. The connection of a client that
- * leaves a thousand frames unread is closed.
+ * takes the later of two answers as the present state. Any thread. The queue stays short: the
+ * socket spools what its client does not read, and then stops reading the commands that cause more.
  */
 final class NoticeQueue {
 
-    private static final int WAITING_MAX = 1_000;
+    /** Frames that wait together share one write. */
+    private static final int WRITE_BYTES = 16 * 1024;
 
     private final Socket socket;
     private final ConcurrentLinkedQueue<JsonBytes> waiting = new ConcurrentLinkedQueue<>();
@@ -24,22 +25,24 @@ final class NoticeQueue {
 
     void send(JsonBytes frame) {
         waiting.add(frame);
-        int before = count.getAndIncrement();
-        if (before == 0) {
+        if (count.getAndIncrement() == 0) {
             Thread.ofVirtual().name("notices").start(this::sendAll);
-        } else if (before == WAITING_MAX) {
-            socket.disconnect();
         }
     }
 
     private void sendAll() {
+        var frames = new JsonBytes(256);
+        int taken;
         do {
-            JsonBytes next = waiting.remove();
-            try {
-                socket.send(next);
-            } catch (IOException e) {
-                socket.disconnect();
+            frames.clear();
+            for (taken = 0; taken < count.get() && frames.size() < WRITE_BYTES; taken++) {
+                Frames.text(frames, waiting.remove());
             }
-        } while (count.decrementAndGet() > 0);
+            try {
+                socket.sendFrames(frames.array(), frames.size());
+            } catch (IOException e) {
+                // The socket has closed.
+            }
+        } while (count.addAndGet(-taken) > 0);
     }
 }

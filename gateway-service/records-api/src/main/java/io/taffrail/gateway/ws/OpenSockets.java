@@ -3,13 +3,16 @@ package io.taffrail.gateway.ws;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.memory.Spool;
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * All sockets of this gateway: counts them, sends pings, and closes them when the gateway stops.
@@ -20,19 +23,30 @@ public final class OpenSockets {
     private static final long FAREWELL_MS_MAX = 1_000;
 
     private final SocketLimits limits;
-    private final UnreadBytes unread;
+    private final Spool spool;
+    private final Map<CloseReason, Long> closed = new ConcurrentHashMap<>();
+    private final Consumer<CloseReason> onClose = this::countClose;
     private final AtomicLong refused = new AtomicLong();
     private final Map<Socket, Session> sockets = new ConcurrentHashMap<>();
     private volatile boolean isClosing;
     private long ticks;
 
-    public OpenSockets(SocketLimits limits) {
+    public OpenSockets(SocketLimits limits, Spool spool) {
         this.limits = limits;
-        this.unread = new UnreadBytes(limits.unreadBytesMax());
+        this.spool = spool;
     }
 
-    UnreadBytes unread() {
-        return unread;
+    SocketContext context(Clock clock) {
+        return new SocketContext(clock, spool, limits.silenceMsMax(), onClose);
+    }
+
+    private void countClose(CloseReason reason) {
+        closed.merge(reason, 1L, Long::sum);
+    }
+
+    /** How many sockets the gateway has closed for this reason. */
+    public long closedCount(CloseReason reason) {
+        return closed.getOrDefault(reason, 0L);
     }
 
     void opened(Socket socket, Session session) {
@@ -65,7 +79,7 @@ public final class OpenSockets {
 
     /** The bytes that are kept for clients that do not read. */
     public long unreadBytes() {
-        return unread.count();
+        return sockets.keySet().stream().mapToLong(Socket::unsentBytes).sum();
     }
 
     /**
@@ -89,23 +103,36 @@ public final class OpenSockets {
             if (socket.isClosed()) {
                 closed(socket);
             } else if (objection != null) {
-                // A close frame may wait for the client.
-                Thread.ofVirtual().name("objection").start(() -> end(socket, objection));
-            } else if (Math.max(socket.silentMs(), socket.fullMs()) > limits.silenceMsMax()) {
-                // It answered no ping, so a close frame would only block.
-                socket.disconnect();
-                closed(socket);
-            } else if (Math.floorMod(socket.hashCode() - ticks, pingTicks) == 0) {
-                // Each in its own second: a hundred thousand at once would take much memory.
-                Thread.ofVirtual().start(socket::ping);
+                Problem problem = Problem.of(objection);
+                end(socket, CloseCode.ofStatus(problem.status()), problem.detail());
+            } else if (socket.silentMs() > limits.silenceMsMax()) {
+                end(
+                        socket,
+                        CloseCode.SILENT,
+                        "the client has neither sent nor read anything for "
+                                + limits.silenceMsMax()
+                                + " ms: keep reading, and answer pings");
+            } else {
+                if (socket.isFull()) {
+                    // The system reports room only when a third of its buffer is free, which takes
+                    // a slow reader long.
+                    Thread.ofVirtual().start(socket::drain);
+                }
+                if (Math.floorMod(socket.hashCode() - ticks, pingTicks) == 0) {
+                    // Each in its own second: a hundred thousand at once would take much memory.
+                    Thread.ofVirtual().start(() -> socket.control(Frames.PING));
+                }
             }
         });
     }
 
-    private void end(Socket socket, Rejected objection) {
-        Problem problem = Problem.of(objection);
-        socket.close(CloseCode.ofStatus(problem.status()), problem.detail());
-        closed(socket);
+    private void end(Socket socket, int code, String reason) {
+        Thread.ofVirtual()
+                .name("close")
+                .start(() -> {
+                    socket.close(code, reason);
+                    closed(socket);
+                });
     }
 
     /**

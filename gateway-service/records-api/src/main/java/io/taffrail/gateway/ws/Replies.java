@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The answers to what a socket produces, in the order in which it asked, written by a thread of
- * their own, since the thread that reports a delivery must not block on a client. When too many
- * answers are due, the socket reads no further input.
+ * their own, which waits for each outcome in turn. When too many answers are due, the socket reads
+ * no further input.
  */
 final class Replies {
 

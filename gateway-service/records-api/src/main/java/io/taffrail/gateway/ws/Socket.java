@@ -1,64 +1,71 @@
 package io.taffrail.gateway.ws;
 
 import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.keys.IndexSpace;
+import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.stream.TextFrame;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One WebSocket: sends whole frames of several writers one after another, answers control frames,
- * and checks whether the client is alive. Records are written without blocking: when the client
- * does not read, only the rest of the frame that it has begun to read is kept. All other frames
- * block until the client reads. The lock orders the writers and is held by a blocked one, so pings
- * only try to get it.
+ * One WebSocket: sends whole frames of several writers in order, and tracks whether the client is
+ * alive. Only {@link #flush} waits for the client. Records are taken only while everything before
+ * them is written, so replies and control frames overtake a backlog. Any thread; callbacks run
+ * without the lock.
  */
 public final class Socket {
 
-    private static final int FIN_PING = 0x89;
-    private static final int FIN_PONG = 0x8a;
-    private static final int FIN_CLOSE = 0x88;
-    private static final long GOODBYE_MS_MAX = 200;
-
-    /** Also the time that a client has to answer a close frame. */
-    private static final long ANSWER_MS_MAX = 2_000;
-
-    private static final byte[] NOTHING = {};
-
-    private final SocketOutput output;
-    private final Clock clock;
-    private final ReentrantLock writing = new ReentrantLock();
-
-    private final UnreadFrame unread;
-
-    /** Whether the client must read before more is offered; written with the lock. */
-    private volatile boolean isFull;
-
-    private volatile long fullSinceNs;
-
-    /** Whether a writer of records was refused and waits for a signal. */
-    private volatile boolean isAwaited;
-
-    private volatile Runnable onRoom = () -> {};
-    private volatile long lastHeardNs;
-    private final CountDownLatch gone = new CountDownLatch(1);
-    private volatile boolean isClosed;
-
-    public Socket(SocketOutput output, Clock clock) {
-        this(output, clock, new UnreadBytes(Long.MAX_VALUE));
-    }
+    /** Above this many unsent bytes no input is read, since each command adds a reply. */
+    static final int UNSENT_BYTES_MAX = 1024 * 1024;
 
     /**
-     * @param unread counts what is kept for clients that do not read
+     * A ping follows this many bytes of records. The network buffers hold megabytes, and only the
+     * pongs show that a slow client is reading them.
      */
-    Socket(SocketOutput output, Clock clock, UnreadBytes unread) {
+    static final int PING_BYTES = 256 * 1024;
+
+    /** The time that a client without a backlog has to answer a close frame. */
+    private static final long ANSWER_MS_MAX = 2_000;
+
+    private static final long DRAIN_MS = 1_000;
+
+    private final SocketOutput output;
+    private final SocketContext context;
+    private final SocketWriter writer;
+    private final CountDownLatch gone = new CountDownLatch(1);
+    private volatile Runnable onRoom = () -> {};
+    private volatile long lastAliveNs;
+    private volatile boolean isClosed;
+
+    // Guarded by this.
+    private boolean isRoomAwaited;
+    private boolean isInputPaused;
+    private boolean isClosedByClient;
+    private boolean isRunningTasks;
+    private int bytesSincePing;
+    private int pongsDue;
+
+    /** A socket that shares nothing with others. */
+    public Socket(SocketOutput output, Clock clock) {
+        this(
+                output,
+                new SocketContext(
+                        clock,
+                        new Spool(IndexSpace.onHeap(Long.MAX_VALUE)),
+                        ANSWER_MS_MAX,
+                        _ -> {}));
+    }
+
+    Socket(SocketOutput output, SocketContext context) {
         this.output = output;
-        this.clock = clock;
-        this.unread = new UnreadFrame(unread);
-        this.lastHeardNs = clock.nanoTime();
+        this.context = context;
+        this.writer = new SocketWriter(output, context.spool());
+        this.lastAliveNs = context.clock().nanoTime();
     }
 
     /** Sets the session that gets a signal when records can be offered again. */
@@ -66,254 +73,285 @@ public final class Socket {
         onRoom = told;
     }
 
-    /** Sends one text frame. */
+    /** Sends one text frame. A caller that does not answer input must also {@link #flush}. */
     void send(JsonBytes json) throws IOException {
-        send(json.array(), json.size());
+        JsonBytes frame =
+                Frames.text(new JsonBytes(TextFrame.HEADER_BYTES_MAX + json.size()), json);
+        sendFrames(frame.array(), frame.size());
     }
 
-    private void send(byte[] payload, int length) throws IOException {
-        var header = new JsonBytes(TextFrame.HEADER_BYTES_MAX);
-        TextFrame.write(header, header.reserve(TextFrame.headerBytes(length)), length);
-        writing.lock();
-        try {
-            enter();
-            output.write(header.array(), 0, header.size());
-            output.write(payload, 0, length);
-            output.flush();
-        } finally {
-            leave();
-        }
+    /** Sends bytes that are whole frames. */
+    void sendFrames(byte[] frames, int length) throws IOException {
+        var _ =
+                write(() -> {
+                    writer.write(frames, 0, length);
+                    return length;
+                });
     }
 
-    /** Sends one text frame in three parts and leaves the flush for later. */
+    /** Sends one text frame in three parts. */
     public void sendLater(JsonBytes head, byte[] middle, int from, int length, JsonBytes tail)
             throws IOException {
-        int payloadBytes = head.size() + length + tail.size();
-        var header = new JsonBytes(TextFrame.HEADER_BYTES_MAX);
-        TextFrame.write(header, header.reserve(TextFrame.headerBytes(payloadBytes)), payloadBytes);
-        writing.lock();
-        try {
-            enter();
-            output.write(header.array(), 0, header.size());
-            output.write(head.array(), 0, head.size());
-            output.write(middle, from, length);
-            output.write(tail.array(), 0, tail.size());
-        } finally {
-            leave();
-        }
+        var _ =
+                write(() -> {
+                    new Frames.Parts(false, head, middle, from, length, tail).writeTo(writer);
+                    return length;
+                });
     }
 
     /** Whether records can be offered now. If not, the session gets a signal when they can. */
-    boolean hasRoom() {
-        if (!isFull && !writing.isLocked()) {
-            return true;
-        }
-        isAwaited = true;
-        return !isFull && !writing.isLocked();
+    synchronized boolean hasRoom() {
+        isRoomAwaited |= writer.isFull();
+        return !writer.isFull();
     }
 
     /**
-     * Sends whole frames without waiting, as far as the client takes them.
+     * Sends frames of records, as far as the client takes them.
      *
      * @param frameEnd tells the end of the frame in which a position lies, or the position itself
      *     between two frames
      * @return the position up to which they are sent, or will be
      */
     int offer(byte[] frames, int from, int to, IntUnaryOperator frameEnd) throws IOException {
-        if (!writing.tryLock()) {
-            // Another writer is blocked on the client, or finishes soon.
-            isAwaited = true;
-            if (!writing.tryLock()) {
-                return from;
-            }
-        }
-        try {
-            requireOpen();
-            if (isFull) {
-                isAwaited = true;
-                return from;
-            }
-            int sent = from + output.offer(frames, from, to - from);
-            if (sent == to && output.isDrained()) {
-                return to;
-            }
-            int end = sent == to ? to : frameEnd.applyAsInt(sent);
-            waitForReader(frames, sent, end);
+        return write(() -> {
+            int end = hasRoom() ? writer.offer(frames, from, to, frameEnd) : from;
+            tookRecords(end - from);
             return end;
-        } finally {
-            leave();
-        }
+        });
     }
 
-    private void waitForReader(byte[] frames, int from, int to) throws IOException {
+    /** Sends one frame of records, and returns false if there is no room for it. */
+    boolean offer(Frames.Parts frame) throws IOException {
+        int taken =
+                write(() -> {
+                    if (!hasRoom()) {
+                        return 0;
+                    }
+                    frame.writeTo(writer);
+                    tookRecords(frame.length());
+                    return 1;
+                });
+        return taken > 0;
+    }
+
+    private void tookRecords(int bytes) throws IOException {
+        bytesSincePing += bytes;
+        if (bytesSincePing >= PING_BYTES) {
+            bytesSincePing = 0;
+            pongsDue++;
+            writer.write(Frames.PING, 0, Frames.PING.length);
+        }
+        isRoomAwaited |= writer.isFull();
+    }
+
+    @FunctionalInterface
+    private interface Write {
+        int run() throws IOException;
+    }
+
+    private int write(Write write) throws IOException {
         try {
-            unread.keep(frames, from, to);
-        } catch (IOException e) {
-            disconnect();
-            throw e;
-        }
-        fullSinceNs = clock.nanoTime();
-        isFull = true;
-        isAwaited = true;
-        if (isClosed) {
-            unread.forget();
-        }
-        output.awaitRoom();
-    }
-
-    /** Runs the task once the records that were taken are written; never if they are lost. */
-    void whenSent(Runnable task) {
-        unread.whenSent(task);
-    }
-
-    /** The client reads again: sends the bytes that were kept for it. */
-    void drain() throws IOException {
-        writing.lock();
-        try {
-            if (isFull && !isClosed) {
-                fullSinceNs = clock.nanoTime();
-                if (unread.offer(output)) {
-                    isFull = false;
-                } else {
-                    output.awaitRoom();
+            synchronized (this) {
+                if (!isClosed) {
+                    return write.run();
                 }
             }
-        } finally {
-            leave();
+        } catch (IOException e) {
+            fail(e);
+            throw e;
+        }
+        throw new IOException("the socket is closed");
+    }
+
+    /** Runs the task once all frames so far are written; never if they are lost. */
+    void whenSent(Runnable task) {
+        synchronized (this) {
+            writer.await(task);
+        }
+        runReadyTasks();
+    }
+
+    /** One thread at a time runs them, so that they keep their order. */
+    private void runReadyTasks() {
+        for (Runnable task = nextTask(false); task != null; task = nextTask(true)) {
+            task.run();
         }
     }
 
-    /** Begins a write that waits for the client; with the lock. */
-    private void enter() throws IOException {
-        requireOpen();
-        if (isFull) {
-            unread.write(output);
-            isFull = false;
+    private synchronized @Nullable Runnable nextTask(boolean isRunner) {
+        if (isRunningTasks && !isRunner) {
+            return null;
         }
+        Runnable task = writer.takeReadyTask();
+        isRunningTasks = task != null;
+        return task;
     }
 
-    private void leave() {
-        boolean isRoom = !isFull;
-        writing.unlock();
-        if (isRoom && isAwaited) {
-            isAwaited = false;
+    /** Writes the unsent bytes, as far as the client has made room for them. */
+    public void drain() {
+        boolean hasRoom;
+        boolean isOver;
+        try {
+            synchronized (this) {
+                if (writer.drain()) {
+                    alive();
+                }
+                hasRoom = isRoomAwaited && !writer.isFull();
+                isRoomAwaited &= !hasRoom;
+                isOver = isClosedByClient && !writer.isFull();
+                notifyAll();
+            }
+        } catch (IOException e) {
+            fail(e);
+            return;
+        }
+        runReadyTasks();
+        resumeInput();
+        if (isOver) {
+            abort();
+        } else if (hasRoom) {
             onRoom.run();
         }
     }
 
-    public void flush() throws IOException {
-        writing.lock();
+    /** Waits until everything is written or the socket is closed. */
+    public synchronized void flush() throws IOException {
         try {
-            if (!isClosed) {
-                enter();
+            while (writer.isFull() && !isClosed) {
+                wait();
             }
-            output.flush();
-        } finally {
-            leave();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
         }
     }
 
-    void pong(byte[] payload) throws IOException {
-        writing.lock();
-        try {
-            control(FIN_PONG, payload);
-        } finally {
-            leave();
+    /** Whether more input may be read. If not, the output is told when to resume. */
+    synchronized boolean mayRead() {
+        isInputPaused = !isClosed && writer.unsentBytes() > UNSENT_BYTES_MAX;
+        return !isInputPaused;
+    }
+
+    private void resumeInput() {
+        boolean isResumed;
+        synchronized (this) {
+            isResumed = isInputPaused && mayRead();
+        }
+        if (isResumed) {
+            output.resumeInput();
         }
     }
 
-    /** Sends a ping, unless the client has unread frames: then it is busy. */
-    void ping() {
-        if (!isFull && writing.tryLock()) {
-            try {
-                control(FIN_PING, NOTHING);
-            } catch (IOException e) {
-                disconnect();
-            } finally {
-                leave();
-            }
+    /** Sends a ping or a pong. */
+    void control(byte[] frame) {
+        try {
+            sendFrames(frame, frame.length);
+        } catch (IOException e) {
+            // The socket has closed.
         }
     }
 
     /**
-     * Sends a close frame, and closes the connection when the client has answered it or has taken
-     * too long. Input is read until then: a connection that closes with unread input is reset, and
-     * the client loses the reason. Sends no frame when a blocked writer holds the lock.
+     * Sends a close frame, and ends the connection when the client has answered it or has stopped
+     * reading. Input is read until then: a connection that closes with unread input is reset, and
+     * the client loses the reason.
      */
     public void close(int code, String reason) {
-        if (isClosed) {
-            return;
-        }
-        if (sayGoodbye(code, reason)) {
-            Thread.ofVirtual()
-                    .name("goodbye")
-                    .start(() -> {
-                        awaitGone();
-                        disconnect();
-                    });
-        } else {
-            disconnect();
+        if (sendClose(code, reason)) {
+            context.onClose().accept(CloseReason.of(code));
         }
     }
 
-    /** Answers the close frame of a client, and closes the connection. */
+    /** Answers the close frame of a client, and ends the connection when that is written. */
     void closeBack(int code) {
-        if (!isClosed) {
-            sayGoodbye(code, "");
+        synchronized (this) {
+            isClosedByClient = true;
         }
-        disconnect();
+        var _ = sendClose(code, "");
+        drain();
     }
 
-    private boolean sayGoodbye(int code, String reason) {
-        if (isFull || !hasTurn()) {
-            return false;
-        }
+    /**
+     * @return false when the socket was closed before
+     */
+    private boolean sendClose(int code, String reason) {
+        byte[] frame = Frames.close(code, reason);
         try {
-            control(FIN_CLOSE, CloseCode.payload(code, reason));
-            return true;
+            synchronized (this) {
+                if (isClosed) {
+                    return false;
+                }
+                isClosed = true;
+                alive();
+                notifyAll();
+                writer.write(frame, 0, frame.length);
+            }
+            resumeInput();
+            Thread.ofVirtual().name("goodbye").start(this::linger);
         } catch (IOException e) {
-            // The connection closes in any case.
-            return false;
-        } finally {
-            isClosed = true;
-            leave();
+            abort();
         }
+        return true;
+    }
+
+    private void linger() {
+        while (!awaitGone(DRAIN_MS)) {
+            drain();
+            if (silentMs() >= (hasBacklog() ? context.silenceMsMax() : ANSWER_MS_MAX)) {
+                abort();
+            }
+        }
+    }
+
+    private synchronized boolean hasBacklog() {
+        return writer.isFull() || pongsDue > 0;
     }
 
     /** Waits until the connection has ended, for as long as a client may take to answer. */
     void awaitGone() {
+        var _ = awaitGone(ANSWER_MS_MAX);
+    }
+
+    private boolean awaitGone(long ms) {
         try {
-            var _ = gone.await(ANSWER_MS_MAX, TimeUnit.MILLISECONDS);
+            return gone.await(ms, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            abort();
+            return true;
         }
     }
 
-    /** Waits a moment for the lock, since a writer that is not blocked finishes soon. */
-    private boolean hasTurn() {
-        try {
-            return writing.tryLock(GOODBYE_MS_MAX, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return writing.tryLock();
+    private void fail(IOException failure) {
+        if (end() && failure instanceof Spool.Overflow) {
+            context.onClose().accept(CloseReason.OVERFLOW);
         }
-    }
-
-    private void control(int firstByte, byte[] payload) throws IOException {
-        enter();
-        byte[] frame = new byte[2 + payload.length];
-        frame[0] = (byte) firstByte;
-        frame[1] = (byte) payload.length;
-        System.arraycopy(payload, 0, frame, 2, payload.length);
-        output.write(frame, 0, frame.length);
-        output.flush();
-    }
-
-    public void disconnect() {
-        isClosed = true;
-        unread.forget();
-        gone.countDown();
         output.disconnect();
+    }
+
+    /** Ends the connection without a close frame. Has no effect once the socket is closed. */
+    public void disconnect() {
+        if (!isClosed) {
+            abort();
+        }
+    }
+
+    /** Ends the connection at once, also while a close frame is on its way. */
+    void abort() {
+        var _ = end();
+        output.disconnect();
+    }
+
+    /**
+     * @return whether the socket was open
+     */
+    private synchronized boolean end() {
+        boolean wasOpen = !isClosed;
+        isClosed = true;
+        writer.discard();
+        gone.countDown();
+        notifyAll();
+        return wasOpen;
     }
 
     /** Whether the socket neither sends nor handles frames any more. */
@@ -326,22 +364,34 @@ public final class Socket {
         return gone.getCount() == 0;
     }
 
+    boolean isFull() {
+        return writer.isFull();
+    }
+
+    long unsentBytes() {
+        return writer.unsentBytes();
+    }
+
+    /** The client has sent something. That does not extend the time for a close frame. */
     void heard() {
-        lastHeardNs = clock.nanoTime();
-    }
-
-    long silentMs() {
-        return (clock.nanoTime() - lastHeardNs) / 1_000_000;
-    }
-
-    /** For how long the client has taken nothing of what there is to read. */
-    long fullMs() {
-        return isFull ? (clock.nanoTime() - fullSinceNs) / 1_000_000 : 0;
-    }
-
-    private void requireOpen() throws IOException {
-        if (isClosed) {
-            throw new IOException("the socket is closed");
+        if (!isClosed) {
+            alive();
         }
+    }
+
+    synchronized void heardPong() {
+        if (pongsDue > 0) {
+            pongsDue--;
+            alive();
+        }
+    }
+
+    private void alive() {
+        lastAliveNs = context.clock().nanoTime();
+    }
+
+    /** For how long the client has neither sent nor read anything. */
+    long silentMs() {
+        return (context.clock().nanoTime() - lastAliveNs) / 1_000_000;
     }
 }

@@ -6,15 +6,13 @@ import io.taffrail.gateway.rest.ConnectionBound;
  * The bounds of WebSockets.
  *
  * @param sockets how many may be open; one more is refused
- * @param unreadBytesMax what may be kept for clients that do not read, for all together
  * @param messageBytesMax the largest message of a client
  * @param subscriptionsMax subscriptions on one socket
  * @param pingMs how often a silent socket gets a ping
- * @param silenceMsMax how long a socket may be silent, or a write blocked, before it is closed
+ * @param silenceMsMax how long a socket may neither send nor read before it is closed
  */
 public record SocketLimits(
         ConnectionBound sockets,
-        long unreadBytesMax,
         int messageBytesMax,
         int subscriptionsMax,
         long pingMs,

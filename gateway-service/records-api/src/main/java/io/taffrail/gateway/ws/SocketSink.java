@@ -9,7 +9,6 @@ import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.RecordSink;
 import io.taffrail.gateway.stream.Subscription;
-import io.taffrail.gateway.stream.TextFrame;
 import io.taffrail.kernel.fault.Rejected;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 final class SocketSink implements RecordSink {
 
     private static final byte RECORDS = 1;
+    private static final JsonBytes NO_TAIL = new JsonBytes(0);
 
     private final Socket socket;
     private final String id;
@@ -72,42 +72,22 @@ final class SocketSink implements RecordSink {
                                     at -> records.start(records.recordFrom(at))));
             case BATCHES -> {
                 JsonBytes head = binaryHead(chunk.partition());
-                JsonBytes frame = frame(head.size() + length, true);
-                frame.raw(head.array(), 0, head.size()).raw(records.bytes(), start, length);
-                yield isTaken(frame) ? to : from;
+                var frame = new Frames.Parts(true, head, records.bytes(), start, length, NO_TAIL);
+                yield socket.offer(frame) ? to : from;
             }
             // Without the comma of the last.
             case ELEMENT ->
-                    isTaken(elements(records.bytes(), start, length - 1, resume)) ? to : from;
+                    socket.offer(elements(records.bytes(), start, length - 1, resume)) ? to : from;
             case LINE, EVENT -> throw new IllegalStateException(framing + " is not for sockets");
         };
     }
 
-    private boolean isTaken(JsonBytes frame) throws IOException {
-        int size = frame.size();
-        return socket.offer(frame.array(), 0, size, at -> at == 0 ? 0 : size) > 0;
-    }
-
-    private static JsonBytes frame(int payloadBytes, boolean isBinary) {
-        var frame = new JsonBytes(TextFrame.HEADER_BYTES_MAX + payloadBytes);
-        int at = frame.reserve(TextFrame.headerBytes(payloadBytes));
-        if (isBinary) {
-            TextFrame.writeBinary(frame, at, payloadBytes);
-        } else {
-            TextFrame.write(frame, at, payloadBytes);
-        }
-        return frame;
-    }
-
-    private JsonBytes elements(byte[] bytes, int start, int length, Subscription resume) {
+    private Frames.Parts elements(byte[] bytes, int start, int length, Subscription resume) {
         JsonBytes head = ServerFrames.begin("records", id).ascii(",\"records\":[");
         JsonBytes tail =
                 new JsonBytes(64).ascii("],\"resume\":").string(resume.resumeToken().toString());
         tail.raw((byte) '}');
-        return frame(head.size() + length + tail.size(), false)
-                .raw(head.array(), 0, head.size())
-                .raw(bytes, start, length)
-                .raw(tail.array(), 0, tail.size());
+        return new Frames.Parts(false, head, bytes, start, length, tail);
     }
 
     /** What stands before the batches; see docs/formats/websocket-binary.md. */
@@ -126,7 +106,7 @@ final class SocketSink implements RecordSink {
     @Override
     public void moved(Subscription resume) throws IOException {
         // There is room: nothing was sent for a while.
-        var _ = isTaken(elements(new byte[0], 0, 0, resume));
+        var _ = socket.offer(elements(new byte[0], 0, 0, resume));
     }
 
     @Override
@@ -162,8 +142,8 @@ final class SocketSink implements RecordSink {
     }
 
     @Override
-    public void flush() throws IOException {
-        socket.flush();
+    public void flush() {
+        // The socket writes each frame as soon as the client has room for it.
     }
 
     @Override

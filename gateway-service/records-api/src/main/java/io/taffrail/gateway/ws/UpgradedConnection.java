@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Joins a {@link Socket} to the connection that Tomcat hands over after the handshake. Tomcat
- * creates the object, so {@link #prepare} sets its fields before the handshake ends. Input is read
- * without blocking when Tomcat says that there is some; output blocks, with a bound on the time.
+ * creates the object, so {@link #prepare} sets its fields before the handshake ends. Neither input
+ * nor output blocks.
  */
 public final class UpgradedConnection implements InternalHttpUpgradeHandler {
 
@@ -64,8 +64,10 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
         }
         wrapper.setWriteTimeout(prepared.limits().silenceMsMax());
         plan = null;
-        var output = new ConnectionOutput(wrapper);
-        var socket = new Socket(output, prepared.clock(), prepared.sockets().unread());
+        var socket =
+                new Socket(
+                        new ConnectionOutput(wrapper),
+                        prepared.sockets().context(prepared.clock()));
         Session session = prepared.session().apply(socket);
         socket.onRoom(session::hasRoom);
         var reader =
@@ -75,7 +77,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
         active = new Active(socket, session, reader, prepared.sockets());
         try {
             // The handshake's answer has left, and its buffer is not needed until there is more.
-            output.flush();
+            ReleasableBuffers.flush(wrapper);
         } catch (IOException e) {
             LOG.debug("a socket ended with its handshake: {}", e.toString());
         }
@@ -83,7 +85,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
         session.opened();
         // Frames in the last packet of the handshake are already buffered, and Tomcat would not
         // report them.
-        read(active);
+        var _ = read(active);
     }
 
     @Override
@@ -93,8 +95,11 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
             return SocketState.CLOSED;
         }
         return switch (event) {
-            case OPEN_READ -> read(now) ? SocketState.UPGRADED : SocketState.CLOSED;
-            case OPEN_WRITE -> drain(now) ? SocketState.UPGRADED : SocketState.CLOSED;
+            case OPEN_READ -> read(now);
+            case OPEN_WRITE -> {
+                now.socket().drain();
+                yield now.socket().isGone() ? SocketState.CLOSED : SocketState.UPGRADED;
+            }
             case CONNECT_FAIL -> SocketState.UPGRADED;
             case STOP, DISCONNECT, ERROR, TIMEOUT -> {
                 end(now);
@@ -103,30 +108,17 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
         };
     }
 
-    /**
-     * @return false when the connection is over
-     */
-    private static boolean drain(Active now) {
-        try {
-            now.socket().drain();
-            return true;
-        } catch (IOException e) {
-            LOG.debug("a socket ended: {}", e.toString());
-            end(now);
-            return false;
-        }
-    }
-
-    /**
-     * @return false when the connection is over
-     */
-    private boolean read(Active now) {
+    private SocketState read(Active now) {
         SocketWrapperBase<?> wrapper = connection;
         try {
             while (wrapper != null && !now.socket().isGone()) {
+                if (!now.socket().mayRead()) {
+                    // Takes the connection off the poller, so TCP slows the client down.
+                    return SocketState.SUSPENDED;
+                }
                 if (!wrapper.isReadyForRead()) {
                     release(wrapper);
-                    return true;
+                    return SocketState.UPGRADED;
                 }
                 SocketBufferHandler buffers = wrapper.getSocketBufferHandler();
                 buffers.configureReadBufferForRead();
@@ -142,7 +134,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
             LOG.debug("a socket ended: {}", e.toString());
         }
         end(now);
-        return false;
+        return SocketState.CLOSED;
     }
 
     private static void release(SocketWrapperBase<?> wrapper) {
@@ -183,7 +175,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
     }
 
     private static void end(Active now) {
-        now.socket().disconnect();
+        now.socket().abort();
         now.sockets().closed(now.socket());
     }
 

@@ -2,105 +2,184 @@ package io.taffrail.gateway.ws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.keys.IndexSpace;
+import io.taffrail.gateway.memory.Spool;
+import io.taffrail.gateway.rest.ConnectionBound;
 import io.taffrail.kernel.runtime.Clock;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** What is offered to a client that does not read all of it. Frames have four bytes here. */
 class SlowSocketTest {
 
     private static final byte[] FRAMES = "aaaabbbbcccc".getBytes(StandardCharsets.US_ASCII);
+    private static final int MB = 1 << 20;
 
-    private final ByteArrayOutputStream taken = new ByteArrayOutputStream();
-    private final UnreadBytes unread = new UnreadBytes(3);
-    private int room;
-    private boolean isDisconnected;
-    private int told;
+    private final AtomicLong nowMs = new AtomicLong();
+    private final Clock clock =
+            new Clock() {
+                @Override
+                public long nowMs() {
+                    return nowMs.get();
+                }
 
-    private final Socket socket =
-            new Socket(
-                    new SocketOutput() {
-                        @Override
-                        public void write(byte[] bytes, int from, int length) {
-                            taken.write(bytes, from, length);
-                        }
-
-                        @Override
-                        public int offer(byte[] bytes, int from, int length) {
-                            int count = Math.min(room, length);
-                            room -= count;
-                            write(bytes, from, count);
-                            return count;
-                        }
-
-                        @Override
-                        public void flush() {}
-
-                        @Override
-                        public void disconnect() {
-                            isDisconnected = true;
-                        }
-                    },
-                    Clock.system(),
-                    unread);
+                @Override
+                public long nanoTime() {
+                    return nowMs.get() * 1_000_000;
+                }
+            };
+    private final Spool spool = new Spool(IndexSpace.onHeap(2 * MB));
+    private final OpenSockets sockets =
+            new OpenSockets(
+                    new SocketLimits(
+                            ConnectionBound.of("sockets", "max", 9, 9, 9), MB, 1, 15_000, 45_000),
+                    spool);
+    private final SlowClient client = new SlowClient(0);
+    private final Socket socket = new Socket(client, sockets.context(clock));
+    private final List<String> told = new ArrayList<>();
 
     @Test
     void onlyTheFrameThatWasBegunIsKeptAndItsRestComesFirst() throws Exception {
-        socket.onRoom(() -> told++);
-        room = 6;
+        socket.onRoom(() -> told.add("room"));
+        client.room = 6;
         assertThat(offer(0)).isEqualTo(8);
-        assertThat(unread.count()).isEqualTo(2);
+        assertThat(spool.size()).isEqualTo(2);
         assertThat(socket.hasRoom()).isFalse();
         assertThat(offer(8)).isEqualTo(8);
-        assertThat(told).isZero();
-        room = 100;
-        socket.drain();
-        assertThat(told).isEqualTo(1);
+        assertThat(told).isEmpty();
+        read(100);
+        assertThat(told).containsExactly("room");
         assertThat(socket.hasRoom()).isTrue();
         assertThat(offer(8)).isEqualTo(12);
-        assertThat(taken).hasToString("aaaabbbbcccc");
-        assertThat(unread.count()).isZero();
+        assertThat(client.text()).isEqualTo("aaaabbbbcccc");
+        assertThat(spool.size()).isZero();
     }
 
     @Test
-    void whatMustBeSaidWaitsForTheFrameThatWasBegun() throws Exception {
-        room = 2;
+    void repliesFollowTheFrameThatWasBegunAndOvertakeOtherRecords() throws Exception {
+        client.room = 2;
         assertThat(offer(0)).isEqualTo(4);
-        socket.pong(new byte[0]);
-        assertThat(taken.toString(StandardCharsets.ISO_8859_1)).isEqualTo("aaaa\u008a\0");
-        assertThat(socket.hasRoom()).isTrue();
-    }
-
-    @Test
-    void aClientGoesWhenTooMuchIsKeptForAllTogether() {
-        assertThat(unread.add(1)).isTrue();
-        room = 1;
-        assertThatThrownBy(() -> offer(0)).isInstanceOf(IOException.class);
-        assertThat(isDisconnected).isTrue();
-        assertThat(unread.count()).isEqualTo(1);
+        socket.control(Frames.pong(new byte[0]));
+        socket.send(new JsonBytes(2).ascii("{}"));
+        assertThat(offer(4)).isEqualTo(4);
+        read(100);
+        assertThat(offer(4)).isEqualTo(12);
+        assertThat(client.text()).isEqualTo("aaaa\u008a\0\u0081\2{}bbbbcccc");
     }
 
     @Test
     void aFrameCountsAsSentOnlyWhenItsLastByteIsWritten() throws Exception {
-        room = 5;
+        client.room = 5;
         assertThat(offer(0)).isEqualTo(8);
-        socket.whenSent(() -> told++);
-        assertThat(told).isZero();
-        room = 5;
-        socket.drain();
-        assertThat(told).isEqualTo(1);
+        socket.whenSent(() -> told.add("b"));
+        socket.control(Frames.PING);
+        read(2);
+        assertThat(told).isEmpty();
+        read(1);
+        assertThat(told).containsExactly("b");
+        read(5);
         assertThat(offer(8)).isEqualTo(12);
-        socket.whenSent(() -> told++);
+        socket.whenSent(() -> told.add("c"));
         socket.disconnect();
-        socket.flush();
-        socket.whenSent(() -> told++);
-        assertThat(told).isEqualTo(1);
+        read(100);
+        socket.whenSent(() -> told.add("c"));
+        assertThat(told).containsExactly("b");
+        assertThat(spool.size()).isZero();
+    }
+
+    @Test
+    void inputPausesWhileTooManyRepliesAreUnsent() throws Exception {
+        socket.send(new JsonBytes(0).ascii("x".repeat(Socket.UNSENT_BYTES_MAX + 100)));
+        assertThat(socket.mayRead()).isFalse();
+        read(50);
+        assertThat(client.resumed).isZero();
+        read(500);
+        assertThat(client.resumed).isEqualTo(1);
+        assertThat(socket.mayRead()).isTrue();
+        assertThat(socket.isClosed()).isFalse();
+    }
+
+    @Test
+    void readingCountsAsActivity() throws Exception {
+        client.room = 1;
+        assertThat(offer(0)).isEqualTo(4);
+        nowMs.set(40_000);
+        read(0);
+        assertThat(socket.silentMs()).isEqualTo(40_000);
+        read(1);
+        assertThat(socket.silentMs()).isZero();
+    }
+
+    @Test
+    void pingsTravelBetweenTheRecordsOfABacklog() throws Exception {
+        client.room = Integer.MAX_VALUE;
+        byte[] half = "r".repeat(Socket.PING_BYTES / 2).getBytes(StandardCharsets.US_ASCII);
+        for (int i = 0; i < 5; i++) {
+            assertThat(socket.offer(half, 0, half.length, at -> at)).isEqualTo(half.length);
+        }
+        assertThat(client.text().split("\u0089\0", -1))
+                .extracting(String::length)
+                .containsExactly(2 * half.length, 2 * half.length, half.length);
+    }
+
+    @Test
+    void aSilentClientCanStillReadWhyItWasClosed() throws Exception {
+        sockets.opened(socket, new IdleSession());
+        client.room = 1;
+        assertThat(offer(0)).isEqualTo(4);
+        nowMs.set(45_001);
+        sockets.tick();
+        await().until(() -> sockets.count() == 0);
+        assertThat(sockets.closedCount(CloseReason.SILENT)).isEqualTo(1);
+        // As a writer does whose frame was rejected.
+        socket.disconnect();
+        read(200);
+        assertThat(client.text())
+                .startsWith("aaaa\u0088")
+                .contains("\u00118the client", "45000 ms");
+        assertThat(client.isDisconnected).isFalse();
+        nowMs.addAndGet(2_000);
+        await().until(() -> client.isDisconnected);
+    }
+
+    @Test
+    void aFullSpoolDisconnectsTheStalledClientAndNotTheOneThatNeedsRoom() throws Exception {
+        var large = new JsonBytes(0).ascii("x".repeat(3 * MB / 2));
+        var stalled = new Socket(new SlowClient(0), sockets.context(clock));
+        stalled.send(large);
+        socket.send(large);
+        stalled.drain();
+        assertThatThrownBy(() -> stalled.send(large)).isInstanceOf(IOException.class);
+        assertThat(sockets.closedCount(CloseReason.OVERFLOW)).isEqualTo(1);
+        read(2 * MB);
+        assertThat(client.bytes()).hasSize(10 + large.size());
+        assertThat(socket.isClosed()).isFalse();
+    }
+
+    private void read(int bytes) {
+        client.room = bytes;
+        socket.drain();
     }
 
     private int offer(int from) throws IOException {
         return socket.offer(FRAMES, from, FRAMES.length, at -> (at + 3) / 4 * 4);
+    }
+
+    private static final class IdleSession implements Session {
+        @Override
+        public void opened() {}
+
+        @Override
+        public void text(byte[] bytes, int from, int to) {}
+
+        @Override
+        public void closed() {}
     }
 }

@@ -7,37 +7,21 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.Framing;
 import io.taffrail.kernel.runtime.Clock;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 /** What a subscriber hears who is too slow. */
 class SocketSinkTest {
 
-    private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
+    private final SlowClient client = new SlowClient(Integer.MAX_VALUE);
     private final Counter dropped = Counter.builder("d").register(new SimpleMeterRegistry());
-    private final Socket socket =
-            new Socket(
-                    new SocketOutput() {
-                        @Override
-                        public void write(byte[] bytes, int from, int length) {
-                            sent.write(bytes, from, length);
-                        }
-
-                        @Override
-                        public void flush() {}
-
-                        @Override
-                        public void disconnect() {}
-                    },
-                    Clock.system());
+    private final Socket socket = new Socket(client, Clock.system());
     private final SocketSink sink = new SocketSink(socket, "s", false, 0, Framing.ELEMENT, dropped);
 
     @Test
     void onSlowCloseClosesWith4410() {
         sink.tooSlow();
-        ByteBuffer frame = ByteBuffer.wrap(sent.toByteArray());
+        ByteBuffer frame = ByteBuffer.wrap(client.bytes());
         assertThat(Byte.toUnsignedInt(frame.get())).isEqualTo(0x88);
         assertThat(frame.get()).isEqualTo((byte) frame.remaining());
         assertThat(frame.getShort()).isEqualTo((short) CloseCode.SLOW_CONSUMER);
@@ -47,7 +31,7 @@ class SocketSinkTest {
     @Test
     void onSlowSkipSaysHowManyWereSkippedAndCountsThem() throws Exception {
         sink.skipped(new TopicPartition("orders", 1), 42);
-        assertThat(sent.toString(StandardCharsets.UTF_8))
+        assertThat(client.text())
                 .endsWith(
                         "{\"type\":\"skipped\",\"id\":\"s\",\"topic\":\"orders\",\"partition\":1,"
                                 + "\"count\":42}");

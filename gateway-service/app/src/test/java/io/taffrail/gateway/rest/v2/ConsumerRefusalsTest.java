@@ -89,6 +89,16 @@ class ConsumerRefusalsTest {
     }
 
     @Test
+    void aPatternThatIsTooComplexIsRejectedAndChangesNothing() throws Exception {
+        gateway.cluster().addTopic("warehouse_stock_movements_by_aisle_and_shelf", 1);
+        String path = http.subscribed("complex", "known", "\"name\":\"c\"") + "/subscription";
+        var response = http.post(path, "{\"topic_pattern\":\"(([a-z]+_?)+)+-old\"}");
+        assertRefused(response, 422, 422);
+        assertThat(response.body()).contains("too complex");
+        assertThat(http.get(path).body()).isEqualTo("{\"topics\":[\"known\"]}");
+    }
+
+    @Test
     void subscriptionAndAssignmentsExcludeEachOther() throws Exception {
         String partitions = "{\"partitions\":[{\"topic\":\"known\",\"partition\":0}]}";
         String path = http.consumer("excluding", "{}");

@@ -9,9 +9,7 @@ import io.taffrail.gateway.ws.Socket;
 import io.taffrail.gateway.ws.SocketOutput;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -24,8 +22,9 @@ class LiveQueueTest {
     @Test
     void framesAreSentInOrder() {
         var client = new HeldClient();
-        var queue = new LiveQueue(new Socket(client, Clock.system()), waitingBytesOfAll);
-        client.reads.countDown();
+        var socket = new Socket(client, Clock.system());
+        var queue = new LiveQueue(socket, waitingBytesOfAll);
+        client.read(socket);
         for (int i = 0; i < 200; i++) {
             queue.send(new JsonBytes(8).ascii("<" + i + ">"));
         }
@@ -42,13 +41,14 @@ class LiveQueueTest {
         var socket = new Socket(client, Clock.system());
         var queue = new LiveQueue(socket, waitingBytesOfAll);
         byte[] large = new byte[FRAME_BYTES];
-        for (int i = 0; i < 100; i++) {
+        queue.send(new JsonBytes(1), large, new JsonBytes(1));
+        await().until(() -> client.isHeld);
+        for (int i = 1; i < 100; i++) {
             queue.send(new JsonBytes(1), large, new JsonBytes(1));
         }
-        await().until(() -> client.isHeld);
         assertThat(socket.isClosed()).isFalse();
 
-        client.reads.countDown();
+        client.read(socket);
         await().until(socket::isClosed);
         // What was being written is finished, and then comes the end.
         assertThat(client.sent().length).isLessThan(3 * FRAME_BYTES);
@@ -66,7 +66,7 @@ class LiveQueueTest {
         queue.send(new JsonBytes(8).ascii("<1>"));
         await().until(() -> client.isHeld);
         queue.send(new JsonBytes(8).ascii("<2>"));
-        client.reads.countDown();
+        client.read(socket);
         await().until(socket::isClosed);
         assertThat(client.text()).contains("<1>").doesNotContain("<2>");
         await().until(() -> waitingBytesOfAll.get() == LiveQueue.WAITING_BYTES_OF_ALL_MAX);
@@ -82,32 +82,33 @@ class LiveQueueTest {
         }
         await().until(() -> client.isHeld);
         socket.disconnect();
-        client.reads.countDown();
+        client.read(socket);
         await().until(() -> waitingBytesOfAll.get() == 0);
     }
 
     /** Takes nothing before it reads. */
     private static final class HeldClient implements SocketOutput {
 
-        final CountDownLatch reads = new CountDownLatch(1);
+        private volatile boolean isReading;
         volatile boolean isHeld;
         private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
 
+        void read(Socket socket) {
+            isReading = true;
+            socket.drain();
+        }
+
         @Override
-        public void write(byte[] bytes, int from, int length) throws IOException {
-            isHeld = true;
-            try {
-                reads.await();
-            } catch (InterruptedException e) {
-                throw new IOException(e);
+        public int offer(byte[] bytes, int from, int length) {
+            if (!isReading) {
+                isHeld = true;
+                return 0;
             }
             synchronized (sent) {
                 sent.write(bytes, from, length);
             }
+            return length;
         }
-
-        @Override
-        public void flush() {}
 
         @Override
         public void disconnect() {}

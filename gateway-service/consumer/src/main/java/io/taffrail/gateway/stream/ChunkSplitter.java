@@ -1,0 +1,124 @@
+package io.taffrail.gateway.stream;
+
+import io.taffrail.gateway.link.Read;
+import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.BatchReader;
+import io.taffrail.protocol.records.CorruptBatchException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Verifies fetched batches and splits their records by decoded size, in one pass that holds one
+ * record at a time. A split may fall inside a batch.
+ */
+final class ChunkSplitter {
+
+    /** What JSON adds to a record: its place, time and field names. */
+    private static final int JSON_BYTES = 160;
+
+    private final Read.Records read;
+    private final long decodedBytesMax;
+    private final int countMax;
+    private final LargeRecordTurn turn = new LargeRecordTurn();
+    private final List<Range> ranges = new ArrayList<>();
+
+    // The range that is being filled.
+    private RecordOffsets offsets = new RecordOffsets();
+    private long firstOffset;
+    private int begin;
+    private long decodedBytes;
+
+    /**
+     * The records from one offset up to another.
+     *
+     * @param begin the position of the first batch in the fetched bytes
+     * @param end the position after the last batch
+     * @param wholeEnd the position after the last batch that has no records in the next range
+     * @param decodedBytes about the size of the records as JSON
+     */
+    record Range(
+            long firstOffset,
+            long nextOffset,
+            RecordOffsets offsets,
+            int begin,
+            int end,
+            int wholeEnd,
+            long decodedBytes) {}
+
+    private ChunkSplitter(Read.Records read, long decodedBytesMax, int countMax) {
+        this.read = read;
+        this.decodedBytesMax = decodedBytesMax;
+        this.countMax = countMax;
+        this.firstOffset = read.fromOffset();
+    }
+
+    /**
+     * The first ranges of what was read, at least one.
+     *
+     * @param decodedBytesMax exceeded only by a range of one record
+     */
+    static List<Range> split(Read.Records read, long decodedBytesMax, int countMax)
+            throws CorruptBatchException {
+        var splitter = new ChunkSplitter(read, decodedBytesMax, countMax);
+        try (var _ = splitter.turn;
+                var reader = Read.newReader()) {
+            splitter.split(reader);
+        }
+        return splitter.ranges;
+    }
+
+    private void split(BatchReader reader) throws CorruptBatchException {
+        ByteBuffer bytes = read.fetched().batches();
+        var header = new BatchHeader();
+        int at = bytes.position();
+        begin = at;
+        while (header.wrapIfWhole(bytes, at) && header.baseOffset() < read.nextOffset()) {
+            int end = at + header.sizeInBytes();
+            if (header.lastOffset() < read.fromOffset()) {
+                begin = end;
+            } else if (!header.isCrcValid()) {
+                throw new CorruptBatchException(
+                        header + " of " + read.partition() + " does not match its checksum");
+            } else if (!header.isControl()) {
+                reader.open(bytes, at);
+                if (!addBatch(reader, at, end)) {
+                    return;
+                }
+            }
+            at = end;
+        }
+        finish(read.nextOffset(), at, at);
+    }
+
+    /**
+     * @return false when there are enough ranges
+     */
+    private boolean addBatch(BatchReader reader, int at, int end) throws CorruptBatchException {
+        boolean hasBegun = false;
+        while (turn.next(reader)) {
+            if (reader.offset() < firstOffset) {
+                continue;
+            }
+            long size = JSON_BYTES + (long) reader.recordBytes();
+            if (offsets.count() > 0 && size > decodedBytesMax - decodedBytes) {
+                finish(reader.offset(), hasBegun ? end : at, at);
+                if (ranges.size() == countMax) {
+                    return false;
+                }
+            }
+            offsets.add(reader.offset());
+            decodedBytes += size;
+            hasBegun = true;
+        }
+        return true;
+    }
+
+    private void finish(long nextOffset, int end, int wholeEnd) {
+        ranges.add(new Range(firstOffset, nextOffset, offsets, begin, end, wholeEnd, decodedBytes));
+        offsets = new RecordOffsets();
+        firstOffset = nextOffset;
+        begin = wholeEnd;
+        decodedBytes = 0;
+    }
+}

@@ -1,0 +1,135 @@
+package io.taffrail.gateway.ws;
+
+import io.taffrail.gateway.memory.Spool;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a socket's bytes in order without blocking, and spools those that the connection does not
+ * take. Guarded by the socket, except for {@link #isFull} and {@link #unsentBytes}.
+ */
+final class SocketWriter {
+
+    private static final int PART_BYTES = 64 * 1024;
+    private static final byte[] NOTHING = {};
+
+    private final SocketOutput output;
+    private final Spool spool;
+
+    /** Null while everything is written: an idle socket has no buffer. */
+    private volatile Spool.@Nullable Queue unsent;
+
+    private long acceptedBytes;
+    private long writtenBytes;
+    private @Nullable Deque<Awaited> awaited;
+
+    private record Awaited(long writtenBytes, Runnable task) {}
+
+    SocketWriter(SocketOutput output, Spool spool) {
+        this.output = output;
+        this.spool = spool;
+    }
+
+    /** Whether the client must read before more can be written. */
+    boolean isFull() {
+        return unsent != null;
+    }
+
+    long unsentBytes() {
+        Spool.Queue queue = unsent;
+        return queue == null ? 0 : queue.size();
+    }
+
+    /** Accepts all of the bytes. */
+    void write(byte[] bytes, int from, int length) throws IOException {
+        Spool.Queue queue = unsent;
+        if (queue == null) {
+            var _ = offer(bytes, from, from + length, _ -> from + length);
+        } else {
+            acceptedBytes += length;
+            queue.append(bytes, from, length);
+        }
+    }
+
+    /**
+     * Accepts what the connection takes now, and the rest of the frame in which that ends. Must not
+     * be called while the writer is full.
+     *
+     * @return the position up to which the frames were accepted
+     */
+    int offer(byte[] frames, int from, int to, IntUnaryOperator frameEnd) throws IOException {
+        int sent = from + output.offer(frames, from, to - from);
+        int end = sent == to ? to : frameEnd.applyAsInt(sent);
+        acceptedBytes += end - from;
+        boolean isDrained = output.isDrained();
+        if (isDrained) {
+            writtenBytes = acceptedBytes - (end - sent);
+        }
+        if (sent < to || !isDrained) {
+            Spool.Queue queue = spool.newQueue();
+            unsent = queue;
+            queue.append(frames, sent, end - sent);
+            output.awaitRoom();
+        }
+        return end;
+    }
+
+    /**
+     * Writes the spooled bytes, as far as the connection takes them.
+     *
+     * @return whether it took any, which shows that the client reads
+     */
+    boolean drain() throws IOException {
+        Spool.Queue queue = unsent;
+        if (queue == null) {
+            return false;
+        }
+        long before = queue.size();
+        if (before == 0) {
+            // With TLS the connection has bytes of its own to write.
+            var _ = output.offer(NOTHING, 0, 0);
+        }
+        queue.writeTo(output::offer, PART_BYTES);
+        if (output.isDrained()) {
+            writtenBytes = acceptedBytes - queue.size();
+        }
+        if (writtenBytes == acceptedBytes) {
+            unsent = null;
+        } else {
+            output.awaitRoom();
+        }
+        return queue.size() < before;
+    }
+
+    /** Keeps the task until all bytes that were accepted so far are written. */
+    void await(Runnable task) {
+        if (awaited == null) {
+            awaited = new ArrayDeque<>(1);
+        }
+        awaited.add(new Awaited(acceptedBytes, task));
+    }
+
+    /** Removes the oldest task if its bytes are written. */
+    @Nullable Runnable takeReadyTask() {
+        Deque<Awaited> tasks = awaited;
+        if (tasks == null || tasks.element().writtenBytes() > writtenBytes) {
+            return null;
+        }
+        if (tasks.size() == 1) {
+            awaited = null;
+        }
+        return tasks.remove().task();
+    }
+
+    /** The connection has ended. */
+    void discard() {
+        Spool.Queue queue = unsent;
+        if (queue != null) {
+            queue.discard();
+            unsent = null;
+        }
+    }
+}
