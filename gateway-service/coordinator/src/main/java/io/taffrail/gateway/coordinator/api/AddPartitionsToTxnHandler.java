@@ -6,6 +6,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -88,32 +89,34 @@ final class AddPartitionsToTxnHandler implements ApiHandler {
                 : add(asked.transactionalId(), producer, asked.topics(), version);
     }
 
-    /** All or none: where one is not known, Kafka adds none of the others. */
-    private CompletableFuture<AddPartitionsToTxnTopicResultCollection> add(
+    /** All or none: where one is rejected, Kafka adds none of the others. */
+    CompletableFuture<AddPartitionsToTxnTopicResultCollection> add(
             String transactionalId,
             ProducerIdentity producer,
             AddPartitionsToTxnTopicCollection topics,
             short version) {
         List<TopicPartition> partitions = partitions(topics);
         MetadataImage now = image.get();
-        List<TopicPartition> unknown =
-                partitions.stream()
-                        .filter(each -> now.partition(each.topic(), each.partition()) == null)
-                        .toList();
-        if (!unknown.isEmpty()) {
+        if (partitions.stream()
+                .anyMatch(each -> error(each, now) != Errors.OPERATION_NOT_ATTEMPTED)) {
             return CompletableFuture.completedFuture(
-                    results(
-                            topics,
-                            each ->
-                                    unknown.contains(each)
-                                            ? Errors.UNKNOWN_TOPIC_OR_PARTITION.code()
-                                            : Errors.OPERATION_NOT_ATTEMPTED.code()));
+                    results(topics, each -> error(each, now).code()));
         }
         return shards.ask(new Add(transactionalId, producer, partitions))
                 .thenApply(answer -> {
                     short code = code(answer, version);
                     return results(topics, _ -> code);
                 });
+    }
+
+    /** The partition's error in a rejected request: OPERATION_NOT_ATTEMPTED if it is valid. */
+    private static Errors error(TopicPartition partition, MetadataImage image) {
+        if (partition.topic().equals(CoordinatedTopics.TRANSACTION_STATE)) {
+            return Errors.INVALID_TOPIC_EXCEPTION;
+        }
+        return image.partition(partition.topic(), partition.partition()) == null
+                ? Errors.UNKNOWN_TOPIC_OR_PARTITION
+                : Errors.OPERATION_NOT_ATTEMPTED;
     }
 
     private CompletableFuture<AddPartitionsToTxnTopicResultCollection> verify(

@@ -2,6 +2,9 @@ package io.taffrail.gateway.coordinator.transaction;
 
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.kernel.metadata.CoordinatedTopics;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
@@ -18,11 +21,14 @@ public record MarkersDue(
         Set<TopicPartition> partitions) {
 
     static MarkersDue of(Transaction ending) {
+        // Earlier releases could add the state topic. It accepts neither records nor markers.
+        var partitions = new LinkedHashSet<>(ending.partitions());
+        partitions.removeIf(each -> each.topic().equals(CoordinatedTopics.TRANSACTION_STATE));
         return new MarkersDue(
                 ending.transactionalId(),
                 new ProducerIdentity(ending.producerId(), ending.producerEpoch()),
                 ending.status().isCommitted(),
                 ending.isEpochBumped(),
-                ending.partitions());
+                Collections.unmodifiableSet(partitions));
     }
 }

@@ -30,6 +30,10 @@ sealed interface ProducerSuccession {
             if (!isRepeated(known, expected)) {
                 return new Refused(fenced(begin, expected));
             }
+            if (!Transaction.isUsable(known.producerEpoch())) {
+                // An abort by the coordinator has taken the epoch that is reserved for markers.
+                return newProducer(begin, known.producerId(), nowMs);
+            }
             return known.status() == TransactionStatus.EMPTY
                     ? new Unchanged(known)
                     : new Taken(known.emptied(begin.timeoutMs(), nowMs));
@@ -37,9 +41,12 @@ sealed interface ProducerSuccession {
         if (known.status() == TransactionStatus.ONGOING) {
             return new MustAbort(known);
         }
-        return known.producerEpoch() >= Transaction.EPOCH_MAX
-                ? newProducer(begin, known.producerId(), nowMs)
-                : new Taken(known.taken(begin.timeoutMs(), expected != null, nowMs));
+        if (Transaction.isUsable(known.producerEpoch())
+                && known.producerEpoch() < Transaction.EPOCH_MAX) {
+            return new Taken(known.taken(begin.timeoutMs(), expected != null, nowMs));
+        }
+        // The previous id lets its holder repeat the request, which a replaced producer must not.
+        return newProducer(begin, expected == null ? Transaction.NONE : known.producerId(), nowMs);
     }
 
     private static ProducerSuccession newProducer(Begin begin, long previousId, long nowMs) {
@@ -74,7 +81,9 @@ sealed interface ProducerSuccession {
                     "producer %d does not have transactional id %s: call initTransactions"
                             .formatted(producer.id(), request.transactionalId()));
         }
-        return known.isOf(producer) ? null : fenced(request, producer);
+        return known.isOf(producer) && Transaction.isUsable(producer.epoch())
+                ? null
+                : fenced(request, producer);
     }
 
     static Rejected fenced(TransactionRequest<?> request, ProducerIdentity producer) {

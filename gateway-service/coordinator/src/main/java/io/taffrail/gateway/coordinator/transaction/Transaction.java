@@ -11,7 +11,7 @@ import java.util.Set;
  * A transactional id with its latest transaction, and the steps from one state to the next.
  *
  * @param producerId of the producer, and of the markers while the transaction ends
- * @param previousProducerId that the id had before this one, or {@link #NONE}
+ * @param previousProducerId that the same producer had before this one, or {@link #NONE}
  * @param nextProducerId that the producer gets at the end, when its epochs are used up, or {@link
  *     #NONE}
  * @param lastEpoch the one before, if it was the same producer's, or {@link #NONE}; not in the log
@@ -41,6 +41,11 @@ public record Transaction(
     public Transaction {
         // In the order in which they came, so that a simulation is the same each time.
         partitions = Collections.unmodifiableSet(new LinkedHashSet<>(partitions));
+    }
+
+    /** Whether a producer may have the epoch. Earlier releases also stored others. */
+    static boolean isUsable(short epoch) {
+        return epoch >= 0 && epoch <= EPOCH_MAX;
     }
 
     /** The first producer of an id, or one whose epochs were used up. */
@@ -126,19 +131,21 @@ public record Transaction(
      * @param nextId for the producer when its epochs are used up, or {@link #NONE}
      */
     Transaction ending(boolean isCommitted, boolean raisesEpoch, long nextId, long nowMs) {
+        // A marker with an overflowed epoch would be rejected, and leave its partition open.
+        boolean isBumped = raisesEpoch && producerEpoch < Short.MAX_VALUE;
         return new Transaction(
                 transactionalId,
                 producerId,
-                raisesEpoch ? (short) (producerEpoch + 1) : producerEpoch,
+                isBumped ? (short) (producerEpoch + 1) : producerEpoch,
                 previousProducerId,
                 nextId,
-                raisesEpoch ? producerEpoch : lastEpoch,
+                isBumped ? producerEpoch : lastEpoch,
                 timeoutMs,
                 isCommitted ? TransactionStatus.PREPARE_COMMIT : TransactionStatus.PREPARE_ABORT,
                 partitions,
                 startMs,
                 nowMs,
-                raisesEpoch);
+                isBumped);
     }
 
     /** Every partition has its marker. */

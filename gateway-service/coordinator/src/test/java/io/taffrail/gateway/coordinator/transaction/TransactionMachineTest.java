@@ -15,8 +15,12 @@ import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Verify;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.CoordinatedTopics;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TransactionMachineTest {
 
@@ -246,10 +250,7 @@ class TransactionMachineTest {
 
     @Test
     void epochsThatAreUsedUpGiveANewProducerId() {
-        ProducerIdentity producer = begin();
-        while (producer.epoch() < Transaction.EPOCH_MAX) {
-            producer = begin();
-        }
+        ProducerIdentity producer = beginLastEpoch();
         add(producer, ORDERS);
         assertThat(end(producer, true).value().producer()).isNull();
 
@@ -262,6 +263,81 @@ class TransactionMachineTest {
         marked(due);
         assertThat(end(producer, true).value().producer()).isEqualTo(next);
         assertThat(add(next, BILLS).value()).isEqualTo(Done.DONE);
+    }
+
+    @Test
+    void aProducerThatIsReplacedInItsLastEpochIsFenced() {
+        ProducerIdentity replaced = beginLastEpoch();
+        ProducerIdentity successor = begin();
+
+        assertThat(successor).isEqualTo(new ProducerIdentity(71, (short) 0));
+        assertThat(ask(new Begin(ID, TIMEOUT_MS, replaced, 80L)).refusal())
+                .isEqualTo(Rejection.PRODUCER_FENCED);
+        shard.reload();
+        assertThat(ask(new Begin(ID, TIMEOUT_MS, replaced, 80L)).refusal())
+                .isEqualTo(Rejection.PRODUCER_FENCED);
+        assertThat(add(successor, BILLS).value()).isEqualTo(Done.DONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aProducerInItsLastEpochGetsOneNewIdHoweverOftenItRetries(boolean isTimedOut) {
+        ProducerIdentity producer = beginLastEpoch();
+        if (isTimedOut) {
+            add(producer, BILLS);
+            shard.advance(TIMEOUT_MS);
+            marked(due());
+            assertThat(add(new ProducerIdentity(70, Short.MAX_VALUE), BILLS).refusal())
+                    .isEqualTo(Rejection.PRODUCER_FENCED);
+        }
+
+        assertThat(begin(producer)).isEqualTo(new ProducerIdentity(71, (short) 0));
+        assertThat(begin(producer)).isEqualTo(new ProducerIdentity(71, (short) 0));
+        assertThat(begin()).isEqualTo(new ProducerIdentity(71, (short) 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(shorts = {Short.MAX_VALUE, Short.MIN_VALUE, -5})
+    void aStoredEpochOutOfRangeIsReplacedByANewId(short epoch) {
+        shard.machine()
+                .replay(
+                        TransactionWritten.of(
+                                new Transaction(
+                                        ID,
+                                        9,
+                                        epoch,
+                                        -1,
+                                        -1,
+                                        Transaction.NONE,
+                                        TIMEOUT_MS,
+                                        TransactionStatus.ONGOING,
+                                        Set.of(BILLS),
+                                        0,
+                                        0,
+                                        false)));
+
+        Asked<Identified> successor = ask(new Begin(ID, TIMEOUT_MS, null, 80L));
+        MarkersDue due = due();
+        marked(due);
+
+        assertThat(due.producer().epoch()).isGreaterThanOrEqualTo(epoch);
+        assertThat(successor.value().producer()).isEqualTo(new ProducerIdentity(80, (short) 0));
+    }
+
+    @Test
+    void aStoredTransactionThatIncludesTheStateTopicCompletes() {
+        ProducerIdentity producer = begin();
+        add(producer, new TopicPartition(CoordinatedTopics.TRANSACTION_STATE, 2));
+        add(producer, BILLS);
+        end(producer, false);
+        shard.takeSent();
+
+        shard.reload();
+        MarkersDue due = due();
+        marked(due);
+
+        assertThat(due.partitions()).containsExactly(BILLS);
+        assertThat(status()).isEqualTo(TransactionStatus.COMPLETE_ABORT);
     }
 
     @Test
@@ -289,6 +365,14 @@ class TransactionMachineTest {
 
     private <R> Asked<R> ask(TransactionRequest<R> request) {
         return shard.ask(request);
+    }
+
+    private ProducerIdentity beginLastEpoch() {
+        ProducerIdentity producer = begin();
+        while (producer.epoch() < Transaction.EPOCH_MAX) {
+            producer = begin();
+        }
+        return producer;
     }
 
     private ProducerIdentity begin() {

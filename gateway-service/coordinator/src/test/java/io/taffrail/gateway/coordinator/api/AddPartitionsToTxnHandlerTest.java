@@ -1,0 +1,57 @@
+package io.taffrail.gateway.coordinator.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.taffrail.gateway.coordinator.transaction.TransactionRequest;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.link.MemoryCluster;
+import io.taffrail.kernel.metadata.CoordinatedTopics;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopicCollection;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+
+class AddPartitionsToTxnHandlerTest {
+    private static final TransactionShards UNUSED =
+            new TransactionShards() {
+                @Override
+                public <R> CompletableFuture<Answer<R>> ask(TransactionRequest<R> request) {
+                    throw new AssertionError("the coordinator received " + request);
+                }
+
+                @Override
+                public <R> CompletableFuture<List<Answer<R>>> askAll(
+                        TransactionRequest<R> request) {
+                    throw new AssertionError("the coordinator received " + request);
+                }
+            };
+
+    @Test
+    void theStateTopicIsRejectedAndNoOtherPartitionIsAdded() {
+        try (var cluster = new MemoryCluster()) {
+            var topics = new AddPartitionsToTxnTopicCollection();
+            for (String name : List.of("bills", CoordinatedTopics.TRANSACTION_STATE)) {
+                cluster.addTopic(name, 2);
+                topics.add(new AddPartitionsToTxnTopic().setName(name).setPartitions(List.of(1)));
+            }
+
+            var results =
+                    new AddPartitionsToTxnHandler(UNUSED, cluster::image)
+                            .add("payments", new ProducerIdentity(7, (short) 0), topics, (short) 3)
+                            .join();
+
+            assertThat(
+                            results.stream()
+                                    .map(topic ->
+                                            Errors.forCode(
+                                                    topic.resultsByPartition()
+                                                            .find(1)
+                                                            .partitionErrorCode())))
+                    .containsExactly(
+                            Errors.OPERATION_NOT_ATTEMPTED, Errors.INVALID_TOPIC_EXCEPTION);
+        }
+    }
+}
