@@ -40,6 +40,7 @@ public final class GroupCommit<W extends WaitingWrite> {
     private static final class Producer {
         final String id;
         boolean isBusy;
+        boolean hasFailedToBegin;
         @Nullable ProducerIdentity identity;
         int lastWrites;
         long lastEndNs;
@@ -125,7 +126,7 @@ public final class GroupCommit<W extends WaitingWrite> {
             }
         }
         if (!line.isEmpty() || isEager) {
-            producers.stream().filter(each -> !each.isBusy).findFirst().ifPresent(this::begin);
+            beginIdle();
         }
         if (!line.isEmpty()) {
             wakeLater();
@@ -190,6 +191,18 @@ public final class GroupCommit<W extends WaitingWrite> {
         }
     }
 
+    /** An id can be blocked for long by its last transaction, so the next one is tried too. */
+    private void beginIdle() {
+        for (Producer producer : producers) {
+            if (!producer.isBusy) {
+                begin(producer);
+                if (!producer.hasFailedToBegin) {
+                    return;
+                }
+            }
+        }
+    }
+
     private void begin(Producer producer) {
         if (producer.identity != null) {
             return;
@@ -201,6 +214,7 @@ public final class GroupCommit<W extends WaitingWrite> {
     }
 
     private void onBegun(Producer producer, Answer<ProducerIdentity> answer) {
+        producer.hasFailedToBegin = answer instanceof Answer.Refused<ProducerIdentity>;
         switch (answer) {
             case Answer.Given<ProducerIdentity>(ProducerIdentity identity) -> {
                 producer.identity = identity;

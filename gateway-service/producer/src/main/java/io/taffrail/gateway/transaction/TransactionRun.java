@@ -88,6 +88,11 @@ final class TransactionRun {
 
     private void write() {
         unanswered = work.partitions().size() + work.nextOffsets().size();
+        if (unanswered == 0) {
+            // An empty batch still stores its idempotency key.
+            sendLast();
+            return;
+        }
         work.partitions().forEach(part -> send(part, 0));
         work.nextOffsets()
                 .forEach((group, offsets) ->

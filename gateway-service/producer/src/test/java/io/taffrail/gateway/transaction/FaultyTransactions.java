@@ -9,8 +9,10 @@ import io.taffrail.gateway.link.Transactions;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Loop;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -33,6 +35,7 @@ public final class FaultyTransactions implements Transactions {
     private final RandomGenerator random;
     private double faultiness;
     private int slownessMs;
+    private final Set<String> blocked = new HashSet<>();
 
     /**
      * @param network goes on when the sender is dead
@@ -49,6 +52,11 @@ public final class FaultyTransactions implements Transactions {
     /** Each answer takes so much longer from now on. */
     public void slowDown(int ms) {
         slownessMs = ms;
+    }
+
+    /** The last transaction of this id never completes, so the id cannot be initialized. */
+    public void block(String transactionalId) {
+        blocked.add(transactionalId);
     }
 
     public void heal() {
@@ -85,7 +93,12 @@ public final class FaultyTransactions implements Transactions {
     @Override
     public CompletableFuture<Answer<ProducerIdentity>> begin(
             String transactionalId, int timeoutMs) {
-        return pass(() -> cluster.begin(transactionalId, timeoutMs));
+        return pass(() ->
+                blocked.contains(transactionalId)
+                        ? CompletableFuture.completedFuture(
+                                Answer.refused(
+                                        Rejection.CONCURRENT_TRANSACTIONS, "blocked by the test"))
+                        : cluster.begin(transactionalId, timeoutMs));
     }
 
     @Override

@@ -228,6 +228,19 @@ class TransactionPoolTest {
     }
 
     @Test
+    void oneUsableIdIsEnough() {
+        var network =
+                new FaultyTransactions(transactions, time.new SteppedLoop(), new Random(1), 0);
+        for (int id = 0; id < 7; id++) {
+            network.block("taffrail-gateway-1000-" + id);
+        }
+
+        places(outcome(pool(network).write(pair("a"))));
+
+        assertThat(transactions.committed(ORDERS)).hasSize(1);
+    }
+
+    @Test
     void withoutACoordinatorTheRefusalSaysSo() {
         Transactions none =
                 new FaultyTransactions(transactions, time.new SteppedLoop(), new Random(1), 1_000);
