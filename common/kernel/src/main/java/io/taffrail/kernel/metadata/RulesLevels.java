@@ -42,6 +42,11 @@ public record RulesLevels(short min, short max) {
     /** From this level on, a conditional append may name its topic by id. */
     public static final short TOPIC_ID_IN_APPEND_IF = 6;
 
+    /**
+     * The level from which idempotency keys belong to a transaction's topics and a token's keys.
+     */
+    public static final short SCOPED_IDEMPOTENCY_KEYS = 6;
+
     public boolean include(short level) {
         return level >= min && level <= max;
     }

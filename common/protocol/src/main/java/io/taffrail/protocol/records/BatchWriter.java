@@ -111,19 +111,16 @@ public final class BatchWriter {
         byte[][] names = new byte[headers.size()][];
         long timestampDelta = timestampMs - baseTimestamp;
         long bodyBytes =
-                1L
-                        + Varint.sizeOf(timestampDelta)
-                        + Varint.sizeOf(recordCount)
-                        + sizeOfBytes(key == null ? -1 : key.remaining())
-                        + sizeOfBytes(value == null ? -1 : value.remaining())
-                        + Varint.sizeOf(headers.size());
+                sizeWithoutHeaders(
+                        timestampDelta,
+                        recordCount,
+                        key == null ? -1 : key.remaining(),
+                        value == null ? -1 : value.remaining(),
+                        headers.size());
         for (int i = 0; i < names.length; i++) {
             RecordHeader header = headers.get(i);
-            byte[] headerValue = header.value();
             names[i] = header.key().getBytes(StandardCharsets.UTF_8);
-            bodyBytes +=
-                    sizeOfBytes(names[i].length)
-                            + sizeOfBytes(headerValue == null ? -1 : headerValue.length);
+            bodyBytes += sizeOfBytes(names[i].length) + sizeOfBytes(length(header.value()));
         }
         long sizeAfter = buffer.position() + Varint.sizeOf(bodyBytes) + bodyBytes;
         if (sizeAfter > batchBytesMax && recordCount > 0) {
@@ -208,6 +205,32 @@ public final class BatchWriter {
             Varint.put(buffer, bytes.remaining());
             buffer.put(bytes.duplicate());
         }
+    }
+
+    /** The size of an uncompressed batch with only this record. */
+    public static long sizeOfSingle(
+            byte @Nullable [] key, byte @Nullable [] value, List<RecordHeader> headers) {
+        long bodyBytes = sizeWithoutHeaders(0, 0, length(key), length(value), headers.size());
+        for (RecordHeader header : headers) {
+            bodyBytes +=
+                    sizeOfBytes(header.key().getBytes(StandardCharsets.UTF_8).length)
+                            + sizeOfBytes(length(header.value()));
+        }
+        return BatchHeader.SIZE_BYTES + Varint.sizeOf(bodyBytes) + bodyBytes;
+    }
+
+    private static long sizeWithoutHeaders(
+            long timestampDelta, int offsetDelta, int keyLength, int valueLength, int headerCount) {
+        return 1L
+                + Varint.sizeOf(timestampDelta)
+                + Varint.sizeOf(offsetDelta)
+                + sizeOfBytes(keyLength)
+                + sizeOfBytes(valueLength)
+                + Varint.sizeOf(headerCount);
+    }
+
+    private static int length(byte @Nullable [] bytes) {
+        return bytes == null ? -1 : bytes.length;
     }
 
     private static long sizeOfBytes(int length) {

@@ -141,6 +141,7 @@ class TransactionsConfiguration {
             TransactionPorts ports,
             KeyShards own,
             KeyedWrites others,
+            TopicDirectory topics,
             RecordsIn recordsIn,
             MeterRegistry meters) {
         Counter repeated =
@@ -149,7 +150,7 @@ class TransactionsConfiguration {
                         .register(meters);
         var writes = new IdempotentWrites(ports, metadata, admin, own, others, config.nodeId());
         return new KeyedSender(
-                admission, writes, recordsIn.counter()::increment, repeated::increment);
+                topics, admission, writes, recordsIn.counter()::increment, repeated::increment);
     }
 
     @Bean

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** POSTs of records with the header {@code Idempotency-Key}, at each door that takes some. */
 class IdempotencyKeyTest {
@@ -309,11 +310,33 @@ class IdempotencyKeyTest {
                 .isEqualTo(201);
     }
 
-    @Test
-    void usersCannotWriteKeysThemselves() throws Exception {
-        HttpResponse<String> answer = http.post("/topics/__idempotency_keys/records", "x");
+    @ParameterizedTest
+    @ValueSource(strings = {"__idempotency_keys", "__transaction_state", "__consumer_offsets"})
+    void usersCannotWriteToTheTopicsOfGateways(String topic) throws Exception {
+        String path = "/topics/" + topic + "/records?key=a";
+        for (HttpResponse<String> response :
+                List.of(
+                        http.post(path, "x"),
+                        http.post(path + "&async=true", "x"),
+                        http.post(path, "x", "Idempotency-Key", "k"),
+                        http.post(
+                                "/transactions",
+                                "{\"records\":[{\"topic\":\"" + topic + "\",\"value\":1}]}"))) {
+            assertThat(response.statusCode()).isEqualTo(400);
+            assertThat(response.body()).contains("only gateways write");
+        }
+    }
 
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("only gateways write");
+    @Test
+    void anEmptyBatchStoresItsKey() throws Exception {
+        String type = "application/cloudevents-batch+json";
+        var empty = new Door("/topics/{t}/records", "[ ]\n", 0, "Content-Type", type);
+
+        HttpResponse<String> first = empty.post("empty", type);
+
+        assertThat(first.statusCode()).isEqualTo(200);
+        assertThat(first.body()).contains("\"ok\":0,\"failed\":0");
+        assertThat(empty.post("empty", type).headers().firstValue("Idempotency-Replayed"))
+                .hasValue("true");
     }
 }

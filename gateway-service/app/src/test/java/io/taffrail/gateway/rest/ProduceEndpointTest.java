@@ -18,6 +18,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transcripts of {@code POST} and {@code DELETE /topics/{t}/records}. */
 class ProduceEndpointTest {
@@ -294,6 +296,61 @@ class ProduceEndpointTest {
         var answer = http.post("/topics/small/records", "x".repeat(1001));
         assertThat(answer.statusCode()).isEqualTo(413);
         assertThat(answer.body()).contains("max.message.bytes");
+    }
+
+    @Test
+    void theSizeLimitAppliesToTheStoredBatch() throws Exception {
+        gateway.cluster().addTopic("exact", 1);
+        String path = "/topics/exact/records?key=abc&async=true";
+        http.post("/topics/exact/records?key=abc", "x".repeat(300), "Kafka-Header-Trace", "t");
+        int bytes =
+                gateway.cluster().batches(HttpProbe.partition("exact")).getFirst().sizeInBytes();
+        set("exact", "max.message.bytes", Integer.toString(bytes));
+
+        assertThat(http.post(path, "x".repeat(300), "Kafka-Header-Trace", "t").statusCode())
+                .isEqualTo(204);
+        assertThat(http.post(path, "x".repeat(301), "Kafka-Header-Trace", "t").statusCode())
+                .isEqualTo(413);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 20_000})
+    void anAsynchronousBatchReportsItsRejectedRecords(int valid) throws Exception {
+        String topic = "partly-" + valid;
+        gateway.cluster().addTopic(topic, 1);
+        String path = "/topics/" + topic + "/records?mode=record&async=true";
+        String lines = "{\"value\":1}\n".repeat(valid);
+
+        var response = http.post(path, lines + "{\"value\":1,\"partition\":3}\n", type(NDJSON));
+
+        assertThat(response.statusCode()).isEqualTo(207);
+        assertThat(response.body()).endsWith("\"ok\":" + valid + ",\"failed\":1}\n");
+        assertThat(http.post(path, lines, type(NDJSON)).statusCode()).isEqualTo(204);
+    }
+
+    @Test
+    void anAsynchronousProxyRequestReportsItsRejectedRecords() throws Exception {
+        gateway.cluster().addTopic("proxied", 1);
+
+        var response =
+                http.post(
+                        "/topics/proxied?async=true",
+                        "{\"records\":[{\"value\":1,\"partition\":3}]}",
+                        type("application/vnd.kafka.json.v2+json"));
+
+        assertThat(response.body()).contains("\"error_code\":40402");
+    }
+
+    @Test
+    void aQueryMustBeUtf8() throws Exception {
+        gateway.cluster().addTopic("encoded", 1);
+        for (String key : List.of("caf%E9", "%C0%AF", "%ED%A0%80", "%E2%82")) {
+            var response = http.post("/topics/encoded/records?key=" + key, "x");
+            assertThat(response.statusCode()).as(key).isEqualTo(400);
+            assertThat(response.body()).contains(key, "UTF-8");
+        }
+        http.post("/topics/encoded/records?key=caf%C3%A9+%EF%BF%BD", "x");
+        assertThat(http.records("encoded")).contains("\"key\":\"caf\u00e9 \ufffd\"");
     }
 
     @Test

@@ -122,6 +122,17 @@ class TransactionDoorTest {
     }
 
     @Test
+    void anOffsetOrGroupThatCannotBeStoredIsRejected() throws Exception {
+        String body =
+                "{\"offsets\":{\"%s\":[{\"topic\":\"orders\",\"partition\":0,\"offset\":%d}]}}";
+
+        assertThat(post("root", body.formatted("g", Long.MAX_VALUE)).body())
+                .contains("\"status\":400", "at most " + (Long.MAX_VALUE - 1));
+        assertThat(post("root", body.formatted("é".repeat(16_384), 1)).body())
+                .contains("\"status\":400", "32768 bytes");
+    }
+
+    @Test
     void aTransactionCanBeRepeatedByItsKey() throws Exception {
         String body =
                 "{\"records\":[{\"topic\":\"orders\",\"value\":1},{\"topic\":\"stock\",\"value\":2}]}";

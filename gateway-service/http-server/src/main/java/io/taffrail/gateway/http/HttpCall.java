@@ -1,6 +1,7 @@
 package io.taffrail.gateway.http;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.json.Utf8;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
@@ -270,12 +271,26 @@ public final class HttpCall {
         if (text.indexOf('%') < 0 && text.indexOf('+') < 0) {
             return text;
         }
+        byte[] bytes;
         try {
-            return URLDecoder.decode(text, StandardCharsets.UTF_8);
+            // Through Latin-1, since the decoder would replace invalid UTF-8 without an error.
+            String raw =
+                    new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+            bytes =
+                    URLDecoder.decode(raw, StandardCharsets.ISO_8859_1)
+                            .getBytes(StandardCharsets.ISO_8859_1);
         } catch (IllegalArgumentException e) {
             throw new ProblemException(
                     Problem.badRequest(
                             "'" + text + "' has a % that no two hexadecimal digits follow"));
         }
+        if (!Utf8.isValid(bytes, 0, bytes.length)) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "'"
+                                    + text
+                                    + "' is not UTF-8: percent-encode text as UTF-8, and send a binary key as base64"));
+        }
+        return new String(bytes, StandardCharsets.UTF_8);
     }
 }

@@ -24,7 +24,7 @@ final class Refusals {
         return new Rejected(
                 Rejection.INVALID_RECORD,
                 "this Idempotency-Key belongs to another request, with another path, header or"
-                        + " body: use a new key for each request, and the old one to repeat it");
+                        + " body, or from before one of its topics was recreated: use a new key for each request, and the old one to repeat it");
     }
 
     static Rejected full(KeyMemory memory) {

@@ -72,18 +72,21 @@ public final class BatchingProducer {
      * i}.
      *
      * @param sender whose records they are, who may write to the topic
+     * @param found the topic, possibly from long ago: records are partitioned by its present state
      * @param recordBytesMax the topic's {@code max.message.bytes}
      */
     public void send(
             CallerAccess sender,
-            TopicImage topic,
+            TopicImage found,
             List<NewRecord> records,
             Acks acks,
             int recordBytesMax,
             Deliveries sink,
             int firstTag) {
-        RecordForm form = form(topic, sink, firstTag, records.size());
-        if (form == null) {
+        TopicImage topic = orRefuse(topics.refresh(found), sink, firstTag, records.size());
+        RecordForm form =
+                topic == null ? null : orRefuse(forms.of(topic), sink, firstTag, records.size());
+        if (topic == null || form == null) {
             return;
         }
         // All records are in their batches before the first batch leaves.
@@ -112,13 +115,14 @@ public final class BatchingProducer {
     /** Sends one record; see {@link #send}. */
     public void sendOne(
             CallerAccess sender,
-            TopicImage topic,
+            TopicImage found,
             NewRecord record,
             Acks acks,
             int recordBytesMax,
             Deliveries sink) {
-        RecordForm form = form(topic, sink, 0, 1);
-        if (form != null) {
+        TopicImage topic = orRefuse(topics.refresh(found), sink, 0, 1);
+        RecordForm form = topic == null ? null : orRefuse(forms.of(topic), sink, 0, 1);
+        if (topic != null && form != null) {
             sendOne(sender, topic, form, record, acks, recordBytesMax, sink);
         }
     }
@@ -139,11 +143,12 @@ public final class BatchingProducer {
         }
     }
 
-    /** Null when it is not known, which the records are then refused for. */
-    private @Nullable RecordForm form(TopicImage topic, Deliveries sink, int firstTag, int count) {
-        return switch (forms.of(topic)) {
-            case Answer.Given<RecordForm>(RecordForm form) -> form;
-            case Answer.Refused<RecordForm>(Rejected why) -> {
+    /** The value, or null after the records were rejected with the error. */
+    private static <T> @Nullable T orRefuse(
+            Answer<T> answer, Deliveries sink, int firstTag, int count) {
+        return switch (answer) {
+            case Answer.Given<T>(T value) -> value;
+            case Answer.Refused<T>(Rejected why) -> {
                 sink.refused(firstTag, count, why);
                 yield null;
             }
@@ -203,9 +208,9 @@ public final class BatchingProducer {
         }
         Answer<NewRecord> stored = form.encode(record);
         if (stored instanceof Answer.Given<NewRecord>(NewRecord fits)) {
-            int weight = fits.weightBytes();
-            return weight > recordBytesMax
-                    ? Answer.refused(tooLarge(topic, weight, recordBytesMax))
+            long bytes = fits.batchBytes();
+            return bytes > recordBytesMax
+                    ? Answer.refused(tooLarge(topic, bytes, recordBytesMax))
                     : stored;
         }
         return stored;
@@ -313,7 +318,7 @@ public final class BatchingProducer {
                         + topic.name()
                         + " takes "
                         + limit
-                        + ": send less, or raise the topic's max.message.bytes");
+                        + ": send less, or raise the topic's max.message.bytes (and segment.bytes, if lower)");
     }
 
     private static Rejected noSuchPartition(TopicImage topic, int partition) {

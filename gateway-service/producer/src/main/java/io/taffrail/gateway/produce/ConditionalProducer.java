@@ -70,8 +70,8 @@ public final class ConditionalProducer {
             int recordBytesMax,
             AppendCondition condition) {
         Rejected objection = form.objection(sender, record.key());
-        if (objection == null && record.weightBytes() > recordBytesMax) {
-            objection = BatchingProducer.tooLarge(topic, record.weightBytes(), recordBytesMax);
+        if (objection == null && record.batchBytes() > recordBytesMax) {
+            objection = BatchingProducer.tooLarge(topic, record.batchBytes(), recordBytesMax);
         }
         if (objection != null) {
             return CompletableFuture.completedFuture(Answer.refused(objection));

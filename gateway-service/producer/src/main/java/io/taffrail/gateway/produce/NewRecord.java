@@ -1,5 +1,6 @@
 package io.taffrail.gateway.produce;
 
+import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.RecordHeader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,11 @@ public record NewRecord(
 
     public NewRecord withPartition(int otherPartition) {
         return new NewRecord(key, value, headers, otherPartition, timestampMs);
+    }
+
+    /** The size that the broker compares with {@code max.message.bytes}. */
+    long batchBytes() {
+        return BatchWriter.sizeOfSingle(key, value, headers);
     }
 
     /** A bound on the memory that the record takes while it waits. */

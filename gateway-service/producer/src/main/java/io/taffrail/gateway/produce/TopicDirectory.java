@@ -17,6 +17,7 @@ import io.taffrail.kernel.config.SchemaConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
@@ -112,7 +113,7 @@ public final class TopicDirectory {
         Rejected objection = caller.objection(Operation.WRITE, ResourceKind.TOPIC, name);
         if (objection == null) {
             objection =
-                    name.equals(IdempotencyTopic.NAME)
+                    name.equals(IdempotencyTopic.NAME) || CoordinatedTopics.contains(name)
                             ? new Rejected(
                                     Rejection.INVALID_TOPIC_EXCEPTION,
                                     "only gateways write to " + name + ": use another topic")
@@ -130,6 +131,11 @@ public final class TopicDirectory {
             return Answer.refused(Rejection.INVALID_TOPIC_EXCEPTION, ofName.get());
         }
         return isCreationAllowed() ? create(name, caller) : metadata.topic(name);
+    }
+
+    /** The topic as it is now: during an upload it can grow, or be deleted and recreated. */
+    public Answer<TopicImage> refresh(TopicImage earlier) {
+        return metadata.topic(earlier.name());
     }
 
     /** The largest batch, and so the largest record, that the topic takes. */
@@ -183,7 +189,9 @@ public final class TopicDirectory {
         if (known == null) {
             known =
                     new TopicRules(
-                            now.configs().topicInt(topic, TopicConfigs.MAX_MESSAGE_BYTES),
+                            Math.min(
+                                    now.configs().topicInt(topic, TopicConfigs.MAX_MESSAGE_BYTES),
+                                    now.configs().topicInt(topic, TopicConfigs.SEGMENT_BYTES)),
                             now.configs()
                                     .topicList(topic, TopicConfigs.CLEANUP_POLICY)
                                     .contains("compact"),

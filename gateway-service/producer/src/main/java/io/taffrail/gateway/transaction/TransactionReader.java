@@ -4,6 +4,7 @@ import io.taffrail.gateway.json.JsonArray;
 import io.taffrail.gateway.json.JsonObject;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.RecordEnvelope;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,9 @@ public final class TransactionReader {
     private static final String OFFSETS =
             "{\"offsets\":{\"group\":[{\"topic\":\"name\",\"partition\":0,\"offset\":42},..]}}";
     private static final Set<String> PLACE = Set.of("topic", "partition", "offset");
+
+    /** The limit of a string in the records of the offsets topic. */
+    private static final int GROUP_BYTES_MAX = Short.MAX_VALUE;
 
     private TransactionReader() {}
 
@@ -80,6 +84,12 @@ public final class TransactionReader {
         Map<String, Map<TopicPartition, Long>> byGroup = new HashMap<>();
         JsonObject groups = member.object();
         while (groups.next()) {
+            int nameBytes = groups.name().getBytes(StandardCharsets.UTF_8).length;
+            if (nameBytes > GROUP_BYTES_MAX) {
+                throw new IllegalArgumentException(
+                        "a group name has %d bytes: use at most %d"
+                                .formatted(nameBytes, GROUP_BYTES_MAX));
+            }
             if (!groups.isArray()) {
                 throw new IllegalArgumentException(
                         "the offsets of group " + groups.name() + " are no list: write " + OFFSETS);
@@ -123,6 +133,11 @@ public final class TransactionReader {
                             + at.text()
                             + " needs a topic, and a partition and an offset from 0: write "
                             + OFFSETS);
+        }
+        if (offset == Long.MAX_VALUE) {
+            throw new IllegalArgumentException(
+                    "offset %d has no next offset to commit: use at most %d"
+                            .formatted(offset, offset - 1));
         }
         next.merge(new TopicPartition(topic, (int) partition), offset + 1, Math::max);
     }

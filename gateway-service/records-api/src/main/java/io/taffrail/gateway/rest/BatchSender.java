@@ -53,7 +53,8 @@ final class BatchSender {
      * @param sender whose records they are
      * @param body gives its records from the first one on, at each call
      * @param topic asked for once, when all records can be read
-     * @param isAwaited false when the outcome of the last records does not matter
+     * @param isAwaited false to return without outcomes, unless a record is already rejected or the
+     *     body is long
      * @throws ProblemException when a record cannot be read, of a body of which nothing was sent
      */
     Outcomes send(
@@ -168,7 +169,7 @@ final class BatchSender {
         var deliveries = new AwaitedDeliveries(records.size());
         producer.send(
                 sender, topic, records, acks, topics.recordBytesMax(topic.name()), deliveries, 0);
-        if (!isAwaited) {
+        if (!isAwaited && deliveries.refusedCount() == 0) {
             recordsIn.accept(records.size());
             return null;
         }

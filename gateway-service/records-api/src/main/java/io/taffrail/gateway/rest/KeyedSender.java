@@ -10,16 +10,21 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.produce.AwaitedDeliveries;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordForm;
+import io.taffrail.gateway.produce.TopicDirectory;
+import io.taffrail.gateway.rest.RequestKey.Hashes;
 import io.taffrail.gateway.transaction.Admission;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.Places;
+import io.taffrail.gateway.transaction.TopicRecord;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
@@ -35,6 +40,7 @@ public final class KeyedSender {
     /** Rejections of the content. A caller without permission learns nothing about a key. */
     private static final Set<Integer> MAY_HAVE_BEEN_VALID = Set.of(400, 404, 413, 422);
 
+    private final TopicDirectory topics;
     private final Admission admission;
     private final IdempotentWrites writes;
     private final IntConsumer recordsIn;
@@ -45,10 +51,12 @@ public final class KeyedSender {
      * @param onRepeated told of each request that was carried out before
      */
     public KeyedSender(
+            TopicDirectory topics,
             Admission admission,
             IdempotentWrites writes,
             IntConsumer recordsIn,
             Runnable onRepeated) {
+        this.topics = topics;
         this.admission = admission;
         this.writes = writes;
         this.recordsIn = recordsIn;
@@ -59,14 +67,15 @@ public final class KeyedSender {
      * Sends records to a topic that was found for the caller, and waits until they are committed.
      *
      * @param key that has taken the body
+     * @param found the topic before the upload, during which it may have been recreated
      * @param records may throw a {@link ProblemException}, which a retry does not get
      */
     public Places send(
-            HttpCall call, RequestKey key, TopicImage topic, Supplier<List<NewRecord>> records) {
+            HttpCall call, RequestKey key, TopicImage found, Supplier<List<NewRecord>> records) {
+        TopicImage topic = ReadEndpoint.orProblem(topics.refresh(found));
         return send(
                 call,
-                key,
-                scope(topic),
+                () -> key.finish(call.caller(), topic),
                 () -> admission.admit(call.caller(), topic, records.get()));
     }
 
@@ -82,29 +91,41 @@ public final class KeyedSender {
     Places send(
             HttpCall call,
             RequestKey key,
-            TopicImage topic,
+            TopicImage found,
             RecordForm form,
             Supplier<List<NewRecord>> records) {
+        TopicImage topic = ReadEndpoint.orProblem(topics.refresh(found));
         return send(
                 call,
-                key,
-                scope(topic),
+                () -> key.finish(call.caller(), topic),
                 () -> admission.admit(call.caller(), topic, form, records.get()));
     }
 
-    /** The id, since a recreated topic is another topic. */
-    private static String scope(TopicImage topic) {
-        return topic.id().toString();
+    /** The same for a transaction. */
+    Places send(HttpCall call, RequestKey key, AtomicWrite asked) {
+        return send(
+                call,
+                () -> key.finish(call.caller(), topicIds(asked)),
+                () -> admission.admit(call.caller(), asked));
+    }
+
+    private List<String> topicIds(AtomicWrite write) {
+        MetadataImage image = topics.image();
+        return write.records().stream()
+                .map(TopicRecord::topic)
+                .distinct()
+                .map(name ->
+                        image.topic(name) instanceof TopicImage topic ? topic.id().toString() : "")
+                .toList();
     }
 
     /**
-     * @param scope what the key is valid for
+     * @param hashing called after the validation, which may create topics
      * @param validation by today's schemas and settings, which may reject what an earlier request
      *     with this key has written
      */
-    Places send(
-            HttpCall call, RequestKey key, String scope, Supplier<Answer<AtomicWrite>> validation) {
-        IdempotencyKey hashes = key.finish(call, scope);
+    private Places send(
+            HttpCall call, Supplier<Hashes> hashing, Supplier<Answer<AtomicWrite>> validation) {
         AtomicWrite write;
         try {
             write = ReadEndpoint.orProblem(validation.get());
@@ -112,9 +133,17 @@ public final class KeyedSender {
             if (!MAY_HAVE_BEEN_VALID.contains(invalid.problem().status())) {
                 throw invalid;
             }
-            return replay(call, await(writes.find(hashes)).orElseThrow(() -> invalid));
+            Hashes hashes = hashing.get();
+            return replay(
+                    call,
+                    findLegacy(call, hashes)
+                            .or(() -> orProblem(writes.find(current(hashes)).join()))
+                            .orElseThrow(() -> invalid));
         }
-        Written written = await(writes.write(hashes, write));
+        Hashes hashes = hashing.get();
+        Written written =
+                findLegacy(call, hashes)
+                        .orElseGet(() -> orProblem(writes.write(current(hashes), write).join()));
         if (written.isRepeated()) {
             return replay(call, written);
         }
@@ -123,14 +152,34 @@ public final class KeyedSender {
         return written.places();
     }
 
+    /** Below that level, gateways of earlier releases must find the key too. */
+    private IdempotencyKey current(Hashes hashes) {
+        short level = topics.image().featureLevel(RulesLevels.FEATURE);
+        return level >= RulesLevels.SCOPED_IDEMPOTENCY_KEYS ? hashes.scoped() : hashes.legacy();
+    }
+
+    /** What the request wrote before the level was raised. */
+    private Optional<Written> findLegacy(HttpCall call, Hashes hashes) {
+        if (current(hashes).equals(hashes.legacy())) {
+            return Optional.empty();
+        }
+        Answer<Optional<Written>> found = writes.find(hashes.legacy()).join();
+        // A token shares its legacy keys with its user and the user's other tokens.
+        boolean isOfAnotherCaller =
+                call.caller().scope() != null
+                        && found instanceof Answer.Refused<Optional<Written>>(Rejected why)
+                        && why.reason() == Rejection.INVALID_RECORD;
+        return isOfAnotherCaller ? Optional.empty() : orProblem(found);
+    }
+
     private Places replay(HttpCall call, Written written) {
         onRepeated.run();
         call.response().setHeader(REPLAYED, "true");
         return written.places();
     }
 
-    private static <T> T await(CompletableFuture<Answer<T>> response) {
-        return switch (response.join()) {
+    private static <T> T orProblem(Answer<T> response) {
+        return switch (response) {
             case Answer.Given<T>(T value) -> value;
             case Answer.Refused<T>(Rejected why) -> throw new ProblemException(problem(why));
         };

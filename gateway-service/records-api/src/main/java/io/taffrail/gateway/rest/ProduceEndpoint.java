@@ -185,12 +185,12 @@ final class ProduceEndpoint {
         producer.sendOne(
                 call.caller(), topic, record, acks, topics.recordBytesMax(topic.name()), delivery);
         if (isAsync(call)) {
-            recordsIn.accept(1);
             // Immediate refusals are reported; other outcomes are not awaited.
             Rejected atOnce = delivery.refusal(0);
             if (atOnce != null) {
                 throw new ProblemException(Problem.of(atOnce));
             }
+            recordsIn.accept(1);
             call.empty(call.flag("async") ? 204 : 202);
             return;
         }
@@ -314,7 +314,7 @@ final class ProduceEndpoint {
             throws IOException {
         try (outcomes) {
             int okStatus = acks == Acks.NONE ? 202 : 200;
-            if (isAsync(call)) {
+            if (isAsync(call) && outcomes.refusedCount() == 0) {
                 call.empty(call.flag("async") ? 204 : 202);
             } else if (outcomes.refusedCount() == 0
                     && "minimal".equals(call.preference("return"))) {

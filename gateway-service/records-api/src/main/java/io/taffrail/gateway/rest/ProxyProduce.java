@@ -79,7 +79,7 @@ final class ProxyProduce {
             }
         }
         try (outcomes) {
-            if (isAsync) {
+            if (isAsync && outcomes.refusedCount() == 0) {
                 call.empty(204);
             } else {
                 answer(call, outcomes, ofRecords);

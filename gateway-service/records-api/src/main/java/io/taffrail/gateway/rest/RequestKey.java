@@ -1,10 +1,15 @@
 package io.taffrail.gateway.rest;
 
+import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.access.TokenScope;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.idempotency.IdempotencyKey;
 import io.taffrail.gateway.memory.HeldBytes;
+import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.records.KeyHash;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -126,15 +131,57 @@ public final class RequestKey {
     }
 
     /**
-     * To be called once, after the body.
+     * The hashes of a request.
      *
-     * @param scope what the key is good for: the same text is another key for another topic
+     * @param scoped stored from {@link RulesLevels#SCOPED_IDEMPOTENCY_KEYS} on
+     * @param legacy stored below that level; often the same
      */
-    IdempotencyKey finish(HttpCall call, String scope) {
+    record Hashes(IdempotencyKey scoped, IdempotencyKey legacy) {}
+
+    /** Call once, after the body. The same text is another key for another or recreated topic. */
+    Hashes finish(CallerAccess caller, TopicImage topic) {
+        String scope = topic.id().toString();
+        KeyHash request = IdempotencyKey.hash(fingerprint);
+        return new Hashes(
+                new IdempotencyKey(key(caller, scope, caller.scope()), request),
+                new IdempotencyKey(key(caller, scope, null), request));
+    }
+
+    /**
+     * The same for a transaction. With several topics the ids are part of the fingerprint: as a new
+     * key, a retry would write twice to the topics that were not recreated.
+     *
+     * @param topicIds of the topics that it writes to
+     */
+    Hashes finish(CallerAccess caller, List<String> topicIds) {
+        KeyHash request = IdempotencyKey.hash(fingerprint);
+        MessageDigest withTopics = IdempotencyKey.digest();
+        withTopics.update(
+                ByteBuffer.allocate(2 * Long.BYTES)
+                        .putLong(request.high())
+                        .putLong(request.low())
+                        .array());
+        topicIds.forEach(id -> take(withTopics, id));
+        String scope = topicIds.size() == 1 ? "transaction " + topicIds.getFirst() : "transaction";
+        return new Hashes(
+                new IdempotencyKey(
+                        key(caller, scope, caller.scope()), IdempotencyKey.hash(withTopics)),
+                new IdempotencyKey(key(caller, "", null), request));
+    }
+
+    private KeyHash key(CallerAccess caller, String scope, @Nullable TokenScope token) {
         MessageDigest key = IdempotencyKey.digest();
-        take(key, call.caller().caller().principal().toString());
+        take(key, caller.caller().principal().toString());
         take(key, scope);
         take(key, text);
-        return new IdempotencyKey(IdempotencyKey.hash(key), IdempotencyKey.hash(fingerprint));
+        if (token != null) {
+            // Not the token's id: a retry may come with a renewed token.
+            take(
+                    key,
+                    token.key() == null
+                            ? ""
+                            : (token.isPrefix() ? "prefix " : "key ") + token.key());
+        }
+        return IdempotencyKey.hash(key);
     }
 }

@@ -83,7 +83,7 @@ public final class TransactionsServlet extends HttpServlet {
                 recordsIn.accept(places.count());
             } else {
                 key.take(body.bytes());
-                places = keyed.send(call, key, "", () -> admission.admit(caller, asked));
+                places = keyed.send(call, key, asked);
             }
             var out = new JsonBytes(64 + 96 * places.count());
             out.raw((byte) '{');

@@ -8,6 +8,8 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
+import io.taffrail.kernel.metadata.RulesLevels;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -110,6 +112,37 @@ class PageTokensTest {
                         "Idempotency-Key",
                         "k");
         assertThat(repeatable.statusCode()).isEqualTo(403);
+    }
+
+    @Test
+    void tokensForOtherRecordsHaveOtherIdempotencyKeys() throws Exception {
+        var cluster = secured.gateway().cluster();
+        cluster.apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.TRANSACTIONS));
+        String stored = sendOnce("c3", "before").body();
+        cluster.apply(
+                new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.SCOPED_IDEMPOTENCY_KEYS));
+
+        HttpResponse<String> first = sendOnce("c4", "after");
+
+        assertThat(first.statusCode()).isEqualTo(201);
+        assertThat(sendOnce("c5", "after").statusCode()).isEqualTo(201);
+        assertThat(sendOnce("c4", "after").body()).isEqualTo(first.body());
+        assertThat(sendOnce("c4", "changed").statusCode()).isEqualTo(422);
+        assertThat(sendOnce("c3", "before").body()).isEqualTo(stored);
+    }
+
+    /** With a new token each time, and always the same Idempotency-Key. */
+    private static HttpResponse<String> sendOnce(String key, String value) throws Exception {
+        String token =
+                token("{\"topic\":\"carts\",\"operations\":[\"WRITE\"],\"key\":\"" + key + "\"}");
+        return secured.send(
+                "POST",
+                RECORDS + "?key=" + key,
+                value,
+                "Authorization",
+                "Bearer " + token,
+                "Idempotency-Key",
+                "checkout");
     }
 
     @Test
