@@ -8,6 +8,7 @@ import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,13 +69,7 @@ class FlowControlTest {
 
     @Test
     void stalledSocketsCostAReaderNothingAndCanContinue() throws Exception {
-        gateway.cluster().addTopic("large", 1);
-        String value = "v".repeat(12_000_000);
-        var writer = new BatchWriter(Compression.NONE, 1);
-        writer.append(1000, null, value.getBytes(StandardCharsets.US_ASCII), List.of());
-        gateway.cluster()
-                .produce(new TopicPartition("large", 0), writer.build(), Acks.ALL, 1000)
-                .join();
+        String value = addLargeRecord(gateway);
         String path = "/topics/large/ws?from=earliest";
         List<RawSocket> stalled = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
@@ -90,6 +85,45 @@ class FlowControlTest {
             socket.close();
         }
         await().atMost(SOON).until(() -> unsentBytes() == 0);
+    }
+
+    @Test
+    void anActiveClientWithABacklogOutlivesSilentOnes() throws Exception {
+        Map<String, Object> settings =
+                Map.of("taffrail.gateway.ping", "1s", "taffrail.gateway.silence-max", "3s");
+        try (var impatient = MemoryGateway.start(settings)) {
+            String value = addLargeRecord(impatient);
+            var closed =
+                    impatient
+                            .meters()
+                            .get("taffrail.websocket.closed")
+                            .tag("reason", "silent")
+                            .functionCounter();
+            try (var active = RawSocket.open(impatient, "/topics/large/ws?from=earliest")) {
+                for (int i = 1; i <= 2; i++) {
+                    int count = i;
+                    try (var silent = RawSocket.open(impatient, "/ws")) {
+                        await().atMost(SOON)
+                                .until(() -> {
+                                    active.send(RawSocket.frame(0x8a, new byte[0]));
+                                    return closed.count() == count;
+                                });
+                        assertThat(ByteBuffer.wrap(silent.readSkippingPings(0x88)).getShort())
+                                .isEqualTo((short) CloseCode.SILENT);
+                    }
+                }
+                assertThat(active.readSkippingPings(0x81)).hasSizeGreaterThan(value.length());
+            }
+        }
+    }
+
+    private static String addLargeRecord(MemoryGateway to) {
+        to.cluster().addTopic("large", 1);
+        String value = "v".repeat(12_000_000);
+        var writer = new BatchWriter(Compression.NONE, 1);
+        writer.append(1000, null, value.getBytes(StandardCharsets.US_ASCII), List.of());
+        to.cluster().produce(new TopicPartition("large", 0), writer.build(), Acks.ALL, 1000).join();
+        return value;
     }
 
     @ParameterizedTest

@@ -81,6 +81,8 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
         } catch (IOException e) {
             LOG.debug("a socket ended with its handshake: {}", e.toString());
         }
+        // Tomcat does not see our writes, so it would time out a client that is reading.
+        wrapper.setWriteTimeout(-1);
         prepared.sockets().opened(socket, session);
         session.opened();
         // Frames in the last packet of the handshake are already buffered, and Tomcat would not
