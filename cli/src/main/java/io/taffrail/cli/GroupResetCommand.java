@@ -69,6 +69,7 @@ final class GroupResetCommand implements Callable<Integer> {
         ResetTarget target = ResetTarget.parse(to, Clock.systemUTC().millis());
         try (Admin admin = on.admin()) {
             GroupCommand.refuseWhileActive(admin, group);
+            target.requireCurrent(admin);
             var reset = new GroupReset(admin);
             Set<TopicPartition> ofTopics = new HashSet<>();
             Set<TopicPartition> chosen = new HashSet<>();

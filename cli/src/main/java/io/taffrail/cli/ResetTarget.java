@@ -6,9 +6,12 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 
 /**
  * The target of an offset reset, in one word. {@code POST …/offsets:reset} takes the same words,
@@ -34,15 +37,44 @@ sealed interface ResetTarget {
     /** The committed offsets of another group. */
     record LikeGroup(String group) implements ResetTarget {}
 
-    /** At the offset that is given for each partition. */
-    record Given(Map<TopicPartition, Long> nextOffsets) implements ResetTarget {}
+    /**
+     * At the offset that is given for each partition.
+     *
+     * @param topicIds the first hexadecimal digits of the ids, where the token has them
+     */
+    record Given(Map<TopicPartition, Long> nextOffsets, Map<String, String> topicIds)
+            implements ResetTarget {
+        Given(Map<TopicPartition, Long> nextOffsets) {
+            this(nextOffsets, Map.of());
+        }
+    }
+
+    /** Rejects offsets of a topic that has been deleted and created again. */
+    default void requireCurrent(Admin admin) throws ExecutionException, InterruptedException {
+        if (!(this instanceof Given given)) {
+            return;
+        }
+        for (var topic : given.topicIds().entrySet()) {
+            Uuid id = MissingTopic.describe(admin, topic.getKey()).topicId();
+            if (!"%016x".formatted(id.getMostSignificantBits()).startsWith(topic.getValue())) {
+                throw new CommandFailure(
+                        "the position is in "
+                                + topic.getKey()
+                                + "@"
+                                + topic.getValue()
+                                + ", which was deleted and created again: use a position in the new topic");
+            }
+        }
+    }
 
     String GROUP = "group:";
     String RESUME = "resume:";
     Pattern NUMBER = Pattern.compile("\\d{1,18}");
     Pattern SHIFT = Pattern.compile("[+-]\\d{1,18}");
     Pattern SHORT_DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
-    Pattern TOPIC_OF_TOKEN = Pattern.compile("(.+):(\\d{1,9}=\\d{1,18}(?:,\\d{1,9}=\\d{1,18})*)");
+    Pattern TOPIC_OF_TOKEN =
+            Pattern.compile(
+                    "(.+?)(?:@([0-9a-f]{8}))?:(\\d{1,9}=\\d{1,18}(?:,\\d{1,9}=\\d{1,18})*)");
 
     static ResetTarget parse(String to, long nowMs) {
         String text = to.strip();
@@ -100,12 +132,16 @@ sealed interface ResetTarget {
     /** {@code orders:0=43,1=17;payments:0=5}. */
     private static ResetTarget token(String to, String text) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
+        Map<String, String> topicIds = new HashMap<>();
         for (String ofTopic : text.split(";", -1)) {
             Matcher matcher = TOPIC_OF_TOKEN.matcher(ofTopic);
             if (!matcher.matches()) {
                 throw notUnderstood(to);
             }
-            for (String pair : matcher.group(2).split(",", -1)) {
+            if (matcher.group(2) != null) {
+                topicIds.put(matcher.group(1), matcher.group(2));
+            }
+            for (String pair : matcher.group(3).split(",", -1)) {
                 int equals = pair.indexOf('=');
                 int partition = Integer.parseInt(pair.substring(0, equals));
                 offsets.put(
@@ -113,7 +149,7 @@ sealed interface ResetTarget {
                         Long.parseLong(pair.substring(equals + 1)));
             }
         }
-        return new Given(offsets);
+        return new Given(offsets, topicIds);
     }
 
     private static CommandFailure notUnderstood(String to) {

@@ -86,6 +86,7 @@ final class TopicPurgeCommand implements Callable<Integer> {
     private Map<TopicPartition, Shortened> plan(Admin admin)
             throws ExecutionException, InterruptedException {
         ResetTarget target = target();
+        target.requireCurrent(admin);
         Set<TopicPartition> chosen = chosen(admin, target);
         refuseIfCompacted(admin);
         Map<TopicPartition, Long> starts = GroupLag.offsets(admin, chosen, OffsetSpec.earliest());

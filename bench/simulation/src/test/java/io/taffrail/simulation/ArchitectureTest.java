@@ -31,7 +31,10 @@ class ArchitectureTest {
 
     @Test
     void nothingHereTouchesRealFilesThreadsOrClocks() {
+        // SimThreads runs one thread at a time, in the scheduler's order.
         noClasses()
+                .that()
+                .doNotHaveSimpleName("SimThreads")
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(java.nio.file.Files.class, Thread.class)

@@ -8,6 +8,7 @@ import io.taffrail.gateway.coordinator.transaction.TransactionRequest.End;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.link.Committer;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
@@ -16,14 +17,15 @@ import io.taffrail.gateway.link.PartitionWriter.Produced;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.Transactions;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.CoordinatorShards;
 import io.taffrail.protocol.api.TransactionPartitions.Claim;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.CommittedBatches;
 import io.taffrail.protocol.records.CommittedBatches.Aborted;
 import io.taffrail.simulation.cluster.SimWorld;
-import io.taffrail.simulation.cluster.Violation;
 import io.taffrail.simulation.transaction.SimCalls;
 import io.taffrail.simulation.transaction.SimCoordinators;
 import io.taffrail.simulation.transaction.SimLeaders;
@@ -110,7 +112,32 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
     @Override
     public CompletableFuture<Answer<GroupCalls.Committed>> commitOffsets(
             String id, ProducerIdentity producer, String group, Map<TopicPartition, Long> offsets) {
-        throw new Violation("no client of this simulation commits offsets");
+        return commitOffsets(id, producer, Committer.outside(group), offsets);
+    }
+
+    @Override
+    public CompletableFuture<Answer<GroupCalls.Committed>> commitOffsets(
+            String id, ProducerIdentity producer, Committer by, Map<TopicPartition, Long> offsets) {
+        var claim =
+                new Claim(
+                        id,
+                        producer.id(),
+                        producer.epoch(),
+                        CoordinatedTopics.CONSUMER_OFFSETS,
+                        0,
+                        true);
+        return gateways.ask(
+                calls,
+                CoordinatorShards.shardOf(by.group(), image.get()),
+                (gateway, respond) -> {
+                    // The request names its topics, and the coordinator looks up their ids.
+                    var commit =
+                            SimMemberCalls.request(by, offsets, Map.of(), gateway.link().image());
+                    gateway.commits()
+                            .commit(commit, claim)
+                            .thenApply(SimMemberCalls::committed)
+                            .thenAccept(respond);
+                });
     }
 
     @Override
@@ -127,6 +154,11 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
             int maxWaitMs,
             Isolation isolation) {
         int epoch = leaders.epochOf(partition);
+        TopicImage topic = image.get().topic(partition.topic());
+        if (topic == null) {
+            return CompletableFuture.completedFuture(
+                    Answer.refused(Rejection.UNKNOWN_TOPIC_OR_PARTITION, "no such topic"));
+        }
         return leaders.toLeader(
                 partition,
                 (broker, found, respond) ->
@@ -134,7 +166,12 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
                                 .after(
                                         maxWaitMs > 0 ? POLL_NS : 0,
                                         () -> {
-                                            if (found.view() == null) {
+                                            if (!found.id().topicId().equals(topic.id())) {
+                                                respond.accept(
+                                                        Answer.refused(
+                                                                Rejection.UNKNOWN_TOPIC_ID,
+                                                                "another topic"));
+                                            } else if (found.view() == null) {
                                                 found.open();
                                                 respond.accept(endUnknown());
                                             } else {

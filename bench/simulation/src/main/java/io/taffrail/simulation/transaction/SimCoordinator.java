@@ -25,7 +25,16 @@ import java.util.function.Supplier;
 /** A gateway with its coordinators, in one life after another. */
 public final class SimCoordinator {
 
+    /** Short enough to end within a run. */
+    public static final int SESSION_MS = 3_000;
+
     private static final int MAILBOX_LIMIT = 10_000;
+    private static final Map<String, String> GROUP_SETTINGS =
+            Map.of(
+                    "group.consumer.session.timeout.ms",
+                    Integer.toString(SESSION_MS),
+                    "group.consumer.heartbeat.interval.ms",
+                    "200");
 
     private final SimWorld world;
     private final SimCoordinators all;
@@ -75,7 +84,7 @@ public final class SimCoordinator {
                                 new SimClock(world.scheduler()),
                                 new SimLoop(process, MAILBOX_LIMIT),
                                 random);
-        var groups = new GroupCoordinator(ports.get(), Map.of());
+        var groups = new GroupCoordinator(ports.get(), GROUP_SETTINGS);
         var transactions =
                 new TransactionCoordinator(
                         ports.get(), new SimMarkers(world, calls, all, link::image), Map.of());

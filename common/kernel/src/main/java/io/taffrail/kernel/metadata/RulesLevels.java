@@ -47,6 +47,9 @@ public record RulesLevels(short min, short max) {
      */
     public static final short SCOPED_IDEMPOTENCY_KEYS = 6;
 
+    /** Resume tokens name the ids of their topics, which older gateways cannot read. */
+    public static final short CURSOR_TOPIC_IDS = 6;
+
     public boolean include(short level) {
         return level >= min && level <= max;
     }

@@ -1,7 +1,10 @@
 package io.taffrail.gateway.reset;
 
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.StartPosition;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -31,7 +34,30 @@ public sealed interface ResetTarget {
     record LikeGroup(String group) implements ResetTarget {}
 
     /** At the offset that is given for each partition. */
-    record Given(Map<TopicPartition, Long> nextOffsets) implements ResetTarget {}
+    record Given(ResumeToken token) implements ResetTarget {
+        public Given(Map<TopicPartition, Long> nextOffsets) {
+            this(new ResumeToken(nextOffsets));
+        }
+
+        public Map<TopicPartition, Long> nextOffsets() {
+            return token.nextOffsets();
+        }
+    }
+
+    /**
+     * @throws IllegalArgumentException when it has offsets of a topic that was recreated since
+     */
+    default ResetTarget in(MetadataImage image) {
+        if (this instanceof Given(ResumeToken token)) {
+            for (String topic : token.topicIds().keySet()) {
+                Rejected objection = token.objection(topic, image);
+                if (objection != null) {
+                    throw new IllegalArgumentException(objection.message());
+                }
+            }
+        }
+        return this;
+    }
 
     String GROUP = "group:";
     Pattern NUMBER = Pattern.compile("\\d{1,18}");
@@ -77,7 +103,7 @@ public sealed interface ResetTarget {
             case StartPosition.Earliest _ -> new Earliest();
             case StartPosition.Latest _ -> new Latest();
             case StartPosition.Since since -> new Since(since.timestampMs());
-            case StartPosition.At at -> new Given(at.nextOffsets());
+            case StartPosition.At at -> new Given(at.token());
             case StartPosition.Last _, StartPosition.Table _ -> throw notUnderstood(to);
         };
     }

@@ -88,11 +88,15 @@ class GroupSocketTest {
         post("moved", 1, "one");
         post("moved", 1, "two");
         String path = "/topics/moved/ws?group=moved&from=earliest";
-        gateway.groups().load(true);
         try (var one = SocketProbe.open(gateway, path)) {
             for (int i = 0; i < 4; i++) {
                 one.hear("record");
             }
+            gateway.groups().load(true);
+            post("moved", 0, "three");
+            post("moved", 1, "three");
+            one.hear("record");
+            one.hear("record");
             try (var two = SocketProbe.open(gateway, path)) {
                 await().atMost(SOON).until(() -> gateway.groups().memberCount("moved") == 2);
                 int refused = gateway.groups().refusedCommits();
@@ -100,7 +104,7 @@ class GroupSocketTest {
                 gateway.groups().load(false);
                 int moved = two.hear("assigned").contains("\"partition\":0") ? 0 : 1;
                 post("moved", moved, "news");
-                assertThat(two.hear("record")).contains("\"offset\":2,", "\"value\":\"news\"");
+                assertThat(two.hear("record")).contains("\"offset\":3,", "\"value\":\"news\"");
             }
         } finally {
             gateway.groups().load(false);

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,20 @@ public interface GroupCalls {
             int memberEpoch,
             Map<TopicPartition, Long> nextOffsets,
             Map<TopicPartition, String> notes);
+
+    /**
+     * As above, and rejected when a topic has been recreated.
+     *
+     * @param topicIds of the topics that the offsets were read from; others are taken as they are
+     *     now
+     */
+    default CompletableFuture<Answer<Committed>> commit(
+            Committer by,
+            Map<TopicPartition, Long> nextOffsets,
+            Map<TopicPartition, String> notes,
+            Map<String, UUID> topicIds) {
+        return commit(by.group(), by.memberId(), by.memberEpoch(), nextOffsets, notes);
+    }
 
     /** As above, without notes. */
     default CompletableFuture<Answer<Committed>> commit(
@@ -85,8 +100,17 @@ public interface GroupCalls {
      *
      * @param intervalMs when to send the next
      * @param assigned what the member is to read, or null when that has not changed
+     * @param topicIds of the assigned topics
      */
-    record Beat(int memberEpoch, int intervalMs, @Nullable Set<TopicPartition> assigned) {}
+    record Beat(
+            int memberEpoch,
+            int intervalMs,
+            @Nullable Set<TopicPartition> assigned,
+            Map<String, UUID> topicIds) {
+        public Beat(int memberEpoch, int intervalMs, @Nullable Set<TopicPartition> assigned) {
+            this(memberEpoch, intervalMs, assigned, Map.of());
+        }
+    }
 
     /** Offsets were committed. */
     record Committed() {

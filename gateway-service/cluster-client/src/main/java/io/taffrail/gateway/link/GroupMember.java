@@ -5,9 +5,12 @@ import io.taffrail.gateway.link.GroupCalls.Heartbeat;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Loop;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +32,8 @@ public final class GroupMember {
     private final Listener listener;
 
     private final Set<TopicPartition> owned = new HashSet<>();
+    private final Map<String, UUID> topicIds = new HashMap<>();
+
     private volatile int epoch = GroupCalls.JOINING;
     private @Nullable Set<TopicPartition> target;
     private boolean isRevoking;
@@ -92,6 +97,11 @@ public final class GroupMember {
     /** The epoch to commit with. Any thread. */
     public int epoch() {
         return epoch;
+    }
+
+    /** The id of an assigned topic, or null when the coordinator has not named it. */
+    public @Nullable UUID topicId(String topic) {
+        return topicIds.get(topic);
     }
 
     /**
@@ -169,7 +179,8 @@ public final class GroupMember {
 
     private void take(Heartbeat asked, Beat beat) {
         epoch = beat.memberEpoch();
-        if (beat.assigned() != null && !isConfirmed(asked, beat.assigned())) {
+        boolean hasLost = loseRecreated(beat.topicIds());
+        if (beat.assigned() != null && (hasLost || !isConfirmed(asked, beat.assigned()))) {
             target = beat.assigned();
         }
         reconcile();
@@ -178,6 +189,23 @@ public final class GroupMember {
         } else {
             beatIn(beat.intervalMs());
         }
+    }
+
+    /**
+     * The partitions of a recreated topic are other partitions, although they have the same names.
+     */
+    private boolean loseRecreated(Map<String, UUID> assignedIds) {
+        Set<TopicPartition> lost = new HashSet<>();
+        assignedIds.forEach((topic, id) -> {
+            if (!id.equals(topicIds.put(topic, id))) {
+                owned.stream().filter(each -> each.topic().equals(topic)).forEach(lost::add);
+            }
+        });
+        if (!lost.isEmpty()) {
+            owned.removeAll(lost);
+            listener.onLost(lost);
+        }
+        return !lost.isEmpty();
     }
 
     /**

@@ -50,6 +50,15 @@ public interface Transactions {
             String group,
             Map<TopicPartition, Long> nextOffsets);
 
+    /** As above, and rejected when the member no longer has one of the partitions. */
+    default CompletableFuture<Answer<GroupCalls.Committed>> commitOffsets(
+            String transactionalId,
+            ProducerIdentity producer,
+            Committer by,
+            Map<TopicPartition, Long> nextOffsets) {
+        return commitOffsets(transactionalId, producer, by.group(), nextOffsets);
+    }
+
     /**
      * Ends the transaction. Completes when every partition has its marker, so that readers of
      * committed records see all of it from then on.

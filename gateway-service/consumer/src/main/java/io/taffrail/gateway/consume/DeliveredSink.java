@@ -1,5 +1,6 @@
 package io.taffrail.gateway.consume;
 
+import io.taffrail.gateway.consume.Lease.Mark;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.EncodedRecords;
 import io.taffrail.gateway.stream.FetchedChunk;
@@ -7,40 +8,75 @@ import io.taffrail.gateway.stream.RecordSink;
 import io.taffrail.gateway.stream.Subscription;
 import io.taffrail.kernel.fault.Rejected;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Takes note of how far records were written to the receiver, so that no more is committed than
- * that. Written by the thread of the subscription, read by any.
+ * Tells a member's partitions what its stream has handed to the connection, and holds back the
+ * records of revoked partitions. Owned by the thread of the subscription.
  */
 final class DeliveredSink implements RecordSink {
-
     private static final long FLUSH_NS = 200_000_000L;
 
     private final RecordSink sink;
+    private final Subscription subscription;
+    private final MemberPartitions partitions;
     private final LongSupplier nanoTime;
-    private final Map<TopicPartition, Long> handed = new HashMap<>();
-    private final ConcurrentHashMap<TopicPartition, Long> delivered = new ConcurrentHashMap<>();
+    private final @Nullable Consumer<List<Mark>> onSent;
+    private final Map<TopicPartition, Reading> readings = new HashMap<>();
     private long flushedNs;
 
-    DeliveredSink(RecordSink sink, LongSupplier nanoTime) {
+    private static final class Reading {
+        final Lease lease;
+        long flushedPosition;
+
+        Reading(Mark start) {
+            this.lease = start.lease();
+            this.flushedPosition = start.offset();
+        }
+    }
+
+    /**
+     * @param onSent receives, on any thread, the positions that have been written completely
+     */
+    DeliveredSink(
+            RecordSink sink,
+            Subscription subscription,
+            MemberPartitions partitions,
+            LongSupplier nanoTime,
+            @Nullable Consumer<List<Mark>> onSent) {
         this.sink = sink;
+        this.subscription = subscription;
+        this.partitions = partitions;
         this.nanoTime = nanoTime;
+        this.onSent = onSent;
         this.flushedNs = nanoTime.getAsLong();
     }
 
-    /** The next offset of each partition, as far as all before it has left. */
-    Map<TopicPartition, Long> delivered() {
-        return Map.copyOf(delivered);
+    void add(Mark start) {
+        Lease lease = start.lease();
+        readings.put(lease.partition, new Reading(start));
+        subscription.add(lease.partition, lease.topicId, start.offset());
     }
 
-    /** The partition is no longer assigned to this member. On the thread of the subscription. */
-    void forget(TopicPartition partition) {
-        handed.remove(partition);
-        delivered.remove(partition);
+    void remove(Lease lease) {
+        readings.remove(lease.partition);
+        subscription.remove(lease.partition);
+        partitions.stopped(lease);
+    }
+
+    /** The subscription continues at that offset. */
+    void sought(TopicPartition partition, long offset) {
+        Reading reading = readings.get(partition);
+        if (reading != null) {
+            partitions.seek(reading.lease, offset);
+            reading.flushedPosition = Lease.UNKNOWN;
+        }
     }
 
     @Override
@@ -58,10 +94,14 @@ final class DeliveredSink implements RecordSink {
     public int records(
             FetchedChunk chunk, EncodedRecords records, int from, int to, Subscription resume)
             throws IOException {
+        Reading reading = readings.get(chunk.partition());
+        if (reading == null || !partitions.isReading(reading.lease)) {
+            return from;
+        }
         int end = sink.records(chunk, records, from, to, resume);
-        note(resume);
-        if (end < to) {
-            handed.put(chunk.partition(), chunk.offset(end));
+        if (end > from) {
+            long recordsEnd = chunk.offset(end - 1) + 1;
+            partitions.delivered(reading.lease, recordsEnd, recordsEnd);
         }
         return end;
     }
@@ -69,19 +109,25 @@ final class DeliveredSink implements RecordSink {
     @Override
     public void moved(Subscription resume) throws IOException {
         sink.moved(resume);
-        note(resume);
         flush();
-    }
-
-    private void note(Subscription subscription) {
-        subscription.cursors().forEach(cursor -> handed.put(cursor.partition(), cursor.position()));
     }
 
     @Override
     public void flush() throws IOException {
         sink.flush();
         flushedNs = nanoTime.getAsLong();
-        delivered.putAll(handed);
+        List<Mark> moved = new ArrayList<>();
+        for (Subscription.Cursor cursor : subscription.cursors()) {
+            Reading reading = readings.get(cursor.partition());
+            if (reading != null && reading.flushedPosition != cursor.position()) {
+                reading.flushedPosition = cursor.position();
+                moved.add(partitions.delivered(reading.lease, Lease.UNKNOWN, cursor.position()));
+            }
+        }
+        Consumer<List<Mark>> listener = onSent;
+        if (listener != null && !moved.isEmpty()) {
+            sink.whenSent(() -> listener.accept(moved));
+        }
     }
 
     @Override
@@ -97,6 +143,7 @@ final class DeliveredSink implements RecordSink {
     @Override
     public void reset(TopicPartition partition, long fromOffset, long toOffset) throws IOException {
         sink.reset(partition, fromOffset, toOffset);
+        sought(partition, toOffset);
     }
 
     @Override

@@ -1,76 +1,70 @@
 package io.taffrail.gateway.consume;
 
+import io.taffrail.gateway.consume.Lease.Mark;
+import io.taffrail.gateway.consume.MemberCommits.Request;
 import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.Committer;
 import io.taffrail.gateway.link.GroupCalls.Committed;
-import io.taffrail.gateway.link.GroupMember;
+import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.RecordSink;
+import io.taffrail.gateway.stream.ResumeToken;
+import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.SubscribeOptions;
 import io.taffrail.gateway.stream.Subscription;
 import io.taffrail.gateway.stream.SubscriptionRunner;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * A stream of records of those partitions that a group gives to this member. What was delivered is
- * committed from time to time, when a partition goes, and at the end; or only when the subscriber
- * acknowledges. The member's turns are on the loop, the stream's on the thread that runs it.
+ * A stream of the records of those partitions that a group assigns to this member. A record counts
+ * as acknowledged when it has been written to the connection, or when the subscriber says so.
  */
-public final class GroupSubscription implements GroupMember.Listener {
+public final class GroupSubscription {
+    /** How long the last records may take to be written before the member leaves. */
+    private static final long LAST_WRITE_MS = 1_000;
 
-    private static final long COMMIT_MS = 500;
-    private static final long RETRY_MS = 200;
-    private static final long LEAVE_MS = 2_000;
+    /**
+     * Longer than the session of the client's earlier connection, which may still have its
+     * partitions.
+     */
+    private static final long CURSOR_MS = 120_000;
 
     private final GroupServices services;
     private final SubscribeOptions options;
     private final GroupOptions membership;
     private final Notices notices;
-    private final GroupMember member;
+    private final MemberPartitions partitions = new MemberPartitions(true);
+    private final Subscription subscription;
+    private final Member member;
     private final DeliveredSink sink;
     private final SubscriptionRunner runner;
-    private final ConcurrentHashMap<TopicPartition, Long> committed = new ConcurrentHashMap<>();
-
-    /** Assigned now, and by which assignment: a late answer must not bring back what went. */
-    private final ConcurrentHashMap<TopicPartition, Object> assigned = new ConcurrentHashMap<>();
-
-    /**
-     * By which assignment each partition is being read: what an earlier one delivered says nothing
-     * about this one, and must not be committed for it.
-     */
-    private final ConcurrentHashMap<TopicPartition, Object> reading = new ConcurrentHashMap<>();
-
-    private volatile @Nullable Rejected failure;
-    private volatile boolean isOver;
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    private boolean hasCursor;
 
     /**
      * Tells the subscriber which partitions it reads. On the thread of the stream, between two
      * chunks: the records of a partition come after its assignment, and none after its revocation.
      */
     public interface Notices {
-        Notices NONE =
-                new Notices() {
-                    @Override
-                    public void assigned(Set<TopicPartition> partitions) {}
+        /**
+         * @param position of all partitions that it has now
+         */
+        void assigned(Set<TopicPartition> partitions, ResumeToken position);
 
-                    @Override
-                    public void revoked(Set<TopicPartition> partitions) {}
-                };
-
-        void assigned(Set<TopicPartition> partitions);
-
-        void revoked(Set<TopicPartition> partitions);
+        default void revoked(Set<TopicPartition> partitions) {}
     }
 
     GroupSubscription(
@@ -84,229 +78,246 @@ public final class GroupSubscription implements GroupMember.Listener {
         this.options = options;
         this.membership = membership;
         this.notices = notices;
-        this.sink = new DeliveredSink(sink, services.clock()::nanoTime);
-        this.runner =
-                services.subscriptions()
-                        .runner(
-                                options,
-                                Subscription.assigned(credit, options.recordsMax()),
-                                this.sink);
+        MetadataImage image = services.subscriptions().image();
+        boolean isAutomatic = !membership.acknowledgesItself();
+        this.subscription = Subscription.assigned(credit, options.recordsMax()).in(image);
+        this.sink =
+                new DeliveredSink(
+                        sink,
+                        subscription,
+                        partitions,
+                        services.clock()::nanoTime,
+                        isAutomatic ? this::onSent : null);
+        this.runner = services.subscriptions().runner(options, subscription, this.sink);
+        if (isAutomatic && options.from() instanceof StartPosition.At at && at.isResumed()) {
+            subscription.inherit(at.token());
+            hasCursor = true;
+        }
+        var policy =
+                new StartOffsets.Policy(
+                        options.from(),
+                        hasCursor,
+                        options.isolation(),
+                        StartOffsets.Policy.createdAfter(image, options.topics()::contains));
         this.member =
-                new GroupMember(
-                        services.calls(),
-                        services.loop(),
+                new Member(
+                        services,
                         membership.group(),
-                        services.newMemberId(),
                         options.topics(),
-                        this);
+                        partitions,
+                        policy,
+                        new Streaming());
     }
 
-    /** For credit, pauses and the end; see there. */
+    /** For credit and pauses. */
     public SubscriptionRunner runner() {
         return runner;
     }
 
-    /** The member's id in the group. */
+    public String group() {
+        return membership.group();
+    }
+
     public String memberId() {
-        return member.id();
+        return member.committer().memberId();
     }
 
     /**
-     * Takes part until it is stopped or cannot go on; then commits and leaves.
+     * Takes part until it is stopped or cannot continue; then commits and leaves.
      *
-     * @throws IOException when the receiver is gone
+     * @return completes when it has left; with an {@link IOException} when the receiver is gone
      */
-    public void run() throws IOException {
-        CompletableFuture<Void> left = services.streams().opened(runner::stop);
+    public CompletableFuture<Void> start() {
+        CompletableFuture<Void> left = services.streams().opened(this::stop);
         member.start();
-        commitLater();
-        try {
-            runner.run();
-            Rejected why = failure;
-            if (why != null) {
-                sink.refused(why);
-            }
-        } finally {
-            isOver = true;
-            if (!membership.acknowledgesItself()) {
-                commitDelivered().completeOnTimeout(null, LEAVE_MS, TimeUnit.MILLISECONDS).join();
-            }
-            member.leave().whenComplete((_, _) -> left.complete(null));
-        }
+        member.commitRegularly();
+        CompletableFuture<Void> sending = runner.start();
+        sending.handle((_, failure) ->
+                        failure == null
+                                ? lastAcknowledgements()
+                                : CompletableFuture.completedFuture(null))
+                .thenCompose(wait -> wait)
+                .thenCompose(_ -> member.leave())
+                .thenRun(() -> left.complete(null));
+        return left.thenCompose(_ -> sending);
     }
 
-    /** Commits what the subscriber has processed: everything up to these offsets, included. */
-    public CompletableFuture<Answer<Committed>> acknowledge(Map<TopicPartition, Long> lastOffsets) {
-        Map<TopicPartition, Long> next = new HashMap<>();
-        for (var entry : lastOffsets.entrySet()) {
-            if (!assigned.containsKey(entry.getKey())) {
-                return CompletableFuture.completedFuture(
-                        Answer.refused(
-                                Rejection.ILLEGAL_GENERATION,
-                                entry.getKey()
-                                        + " is not assigned to this member now, so its offsets are"
-                                        + " another's to commit"));
-            }
-            next.put(entry.getKey(), entry.getValue() + 1);
+    /** A subscriber that has reached its limit may still acknowledge, until it is stopped. */
+    private CompletableFuture<?> lastAcknowledgements() {
+        if (membership.acknowledgesItself() && !subscription.isComplete()) {
+            return CompletableFuture.completedFuture(null);
         }
-        return commit(next);
-    }
-
-    private void commitLater() {
+        var over = new CompletableFuture<Void>();
+        member.drain().thenRun(() -> over.complete(null));
         if (membership.acknowledgesItself()) {
-            return;
+            stopped.thenRun(() -> over.complete(null));
+        } else {
+            services.loop().schedule(LAST_WRITE_MS, () -> over.complete(null));
         }
-        services.loop()
-                .schedule(
-                        COMMIT_MS,
-                        () -> {
-                            if (!isOver) {
-                                commitDelivered().whenComplete((_, _) -> commitLater());
-                            }
-                        });
+        return over;
     }
 
-    private CompletableFuture<Answer<Committed>> commitDelivered() {
-        Map<TopicPartition, Long> news = new HashMap<>();
-        sink.delivered()
-                .forEach((partition, next) -> {
-                    Object assignment = assigned.get(partition);
-                    boolean isOfNow = assignment != null && assignment == reading.get(partition);
-                    if (isOfNow && !next.equals(committed.get(partition))) {
-                        news.put(partition, next);
-                    }
-                });
-        return commit(news);
+    /** Ends the subscription soon. Any thread. */
+    public void stop() {
+        stopped.complete(null);
+        runner.stop();
     }
 
-    private CompletableFuture<Answer<Committed>> commit(Map<TopicPartition, Long> next) {
-        if (next.isEmpty()) {
-            return CompletableFuture.completedFuture(Answer.of(Committed.DONE));
+    private void onSent(List<Mark> marks) {
+        partitions.acknowledge(marks);
+        if (marks.stream().anyMatch(mark -> !partitions.isReading(mark.lease()))) {
+            member.changed();
         }
-        return services.calls()
-                .commit(membership.group(), member.id(), member.epoch(), next)
-                .whenComplete((answer, _) -> {
-                    if (answer instanceof Answer.Given<Committed>) {
-                        committed.putAll(next);
-                    }
-                });
-    }
-
-    @Override
-    public void onAssigned(Set<TopicPartition> partitions) {
-        var assignment = new Object();
-        partitions.forEach(partition -> assigned.put(partition, assignment));
-        runner.tell(_ -> notices.assigned(partitions));
-        begin(assignment, partitions);
-    }
-
-    private void begin(Object assignment, Set<TopicPartition> partitions) {
-        services.calls()
-                .committed(membership.group(), List.copyOf(partitions))
-                .thenAccept(answer -> {
-                    switch (answer) {
-                        // Asking the logs waits, which the link's threads must not.
-                        case Answer.Given<Map<TopicPartition, Long>> given ->
-                                Thread.ofVirtual()
-                                        .name("group-positions")
-                                        .start(() -> begin(assignment, partitions, given.value()));
-                        case Answer.Refused<Map<TopicPartition, Long>> _ ->
-                                beginLater(assignment, partitions);
-                    }
-                });
-    }
-
-    private void begin(
-            Object assignment, Set<TopicPartition> partitions, Map<TopicPartition, Long> known) {
-        Set<TopicPartition> unknown = new HashSet<>(partitions);
-        unknown.removeAll(known.keySet());
-        Map<TopicPartition, Long> positions = new HashMap<>(known);
-        switch (services.subscriptions()
-                .positions(List.copyOf(unknown), options.from(), options.isolation())) {
-            case Answer.Given<Map<TopicPartition, Long>> given -> positions.putAll(given.value());
-            case Answer.Refused<Map<TopicPartition, Long>> _ -> {
-                beginLater(assignment, partitions);
-                return;
-            }
-        }
-        committed.putAll(known);
-        runner.tell(subscription ->
-                positions.forEach((partition, position) -> {
-                    if (assigned.get(partition) == assignment) {
-                        stop(subscription, partition);
-                        subscription.add(partition, position);
-                        reading.put(partition, assignment);
-                    }
-                }));
-    }
-
-    private void beginLater(Object assignment, Set<TopicPartition> partitions) {
-        Set<TopicPartition> left = new HashSet<>(partitions);
-        left.removeIf(partition -> assigned.get(partition) != assignment);
-        if (!left.isEmpty() && !isOver) {
-            services.loop().schedule(RETRY_MS, () -> begin(assignment, left));
-        }
-    }
-
-    @Override
-    public CompletableFuture<?> onRevoked(Set<TopicPartition> partitions) {
-        var letGo = new CompletableFuture<Void>();
-        runner.tell(subscription -> {
-            try {
-                sink.flush();
-            } catch (IOException gone) {
-                // The run ends by itself; what did not leave is not committed.
-                partitions.forEach(sink::forget);
-            }
-            partitions.forEach(subscription::remove);
-            commitBeforeLettingGo(partitions, letGo);
-        });
-        return letGo;
     }
 
     /**
-     * The next owner of the partitions begins at these offsets, so the commit is tried again after
-     * a temporary refusal. After a final one the coordinator revokes the partitions.
+     * Commits what the subscriber has processed: everything up to these offsets, included. An error
+     * for one partition does not affect the others.
      */
-    private void commitBeforeLettingGo(
-            Set<TopicPartition> partitions, CompletableFuture<Void> letGo) {
-        (membership.acknowledgesItself() ? commit(Map.of()) : commitDelivered())
-                .whenComplete((answer, _) -> {
-                    boolean isMember =
-                            !isOver && partitions.stream().allMatch(assigned::containsKey);
-                    if (isMember
-                            && answer instanceof Answer.Refused<Committed> refused
-                            && GroupMember.isRetriable(refused.rejected())) {
-                        services.loop()
-                                .schedule(RETRY_MS, () -> commitBeforeLettingGo(partitions, letGo));
-                        return;
-                    }
-                    partitions.forEach(assigned::remove);
-                    runner.tell(_ -> notices.revoked(partitions));
-                    letGo.complete(null);
-                });
+    public CompletableFuture<Answer<Committed>> acknowledge(Map<TopicPartition, Long> lastOffsets) {
+        List<Mark> marks = new ArrayList<>();
+        List<CompletableFuture<Answer<Committed>>> results = new ArrayList<>();
+        lastOffsets.forEach((partition, last) -> {
+            Mark now = partitions.position(partition);
+            if (now == null) {
+                results.add(
+                        CompletableFuture.completedFuture(
+                                Answer.refused(Member.notAssigned(partition))));
+            } else if (last < now.offset()) {
+                marks.add(now.at(last + 1));
+            } else {
+                results.add(acknowledgeUnsent(now, last));
+            }
+        });
+        CompletableFuture<Answer<Committed>> all = commit(marks);
+        for (var result : results) {
+            all = all.thenCombine(result, (first, second) -> first.flatMap(_ -> second));
+        }
+        return all;
     }
 
-    @Override
-    public void onLost(Set<TopicPartition> partitions) {
-        partitions.forEach(assigned::remove);
-        // In its turn: if they are assigned again, that comes after.
-        runner.tell(subscription -> {
-            partitions.forEach(partition -> stop(subscription, partition));
-            notices.revoked(partitions);
+    /**
+     * The subscriber may have the record from an earlier connection, but not if it does not exist.
+     */
+    private CompletableFuture<Answer<Committed>> acknowledgeUnsent(Mark now, long last) {
+        TopicPartition partition = now.lease().partition;
+        return services.subscriptions()
+                .fetches()
+                .reader(options.isolation())
+                .offset(partition, PartitionReader.LATEST)
+                .thenCompose(response ->
+                        response.thenRequest(end ->
+                                last < end
+                                        ? commit(List.of(now.at(last + 1)))
+                                        : CompletableFuture.completedFuture(
+                                                Answer.refused(
+                                                        Rejection.OFFSET_OUT_OF_RANGE,
+                                                        "offset "
+                                                                + last
+                                                                + " of "
+                                                                + partition
+                                                                + " has not been written yet (the next is "
+                                                                + end
+                                                                + "): acknowledge the offset of the last processed record"))));
+    }
+
+    private CompletableFuture<Answer<Committed>> commit(List<Mark> marks) {
+        partitions.acknowledge(marks);
+        return member.commit(new Request.Acknowledged(marks));
+    }
+
+    /**
+     * Runs a transaction that commits offsets of this group, after the member's earlier commits and
+     * only while it has the partitions.
+     */
+    public <T> CompletableFuture<Answer<T>> transact(
+            Map<TopicPartition, Long> nextOffsets,
+            Function<Committer, CompletableFuture<Answer<T>>> transaction) {
+        var result = new CompletableFuture<Answer<T>>();
+        return member.commit(
+                        new Request.Transaction(
+                                nextOffsets,
+                                membership.acknowledgesItself(),
+                                committer ->
+                                        transaction
+                                                .apply(committer)
+                                                .thenApply(response -> {
+                                                    result.complete(response);
+                                                    return response.map(_ -> Committed.DONE);
+                                                })))
+                .thenCompose(response -> response.thenRequest(_ -> result));
+    }
+
+    /** Whether the member has that partition now. */
+    public boolean has(TopicPartition partition) {
+        return partitions.position(partition) != null;
+    }
+
+    /** The partitions that it reads now. */
+    public List<TopicPartition> reading() {
+        return partitions.where(lease -> lease.phase == Lease.Phase.READING).stream()
+                .map(lease -> lease.partition)
+                .toList();
+    }
+
+    /** Continues at these offsets, which may also move the committed ones back. */
+    public void seek(Map<TopicPartition, Long> offsets) {
+        runner.tell(_ -> {
+            subscription.seek(offsets);
+            offsets.forEach(sink::sought);
         });
     }
 
-    /** On the thread of the stream. */
-    private void stop(Subscription subscription, TopicPartition partition) {
-        subscription.remove(partition);
-        sink.forget(partition);
-        reading.remove(partition);
+    private static Set<TopicPartition> partitions(Stream<Lease> leases) {
+        return leases.map(lease -> lease.partition)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    @Override
-    public void onFailed(Rejected why) {
-        failure = why;
-        runner.stop();
+    /** Passes the member's events to the thread of the stream, in their order. */
+    private final class Streaming implements Member.Transport {
+        @Override
+        public void assigned(List<Mark> starts) {
+            if (hasCursor) {
+                hasCursor = false;
+                // Later, the cursor would only repeat what other members have read since.
+                services.loop()
+                        .schedule(
+                                CURSOR_MS,
+                                () -> {
+                                    member.preferCommitted();
+                                    runner.tell(
+                                            _ -> subscription.inherit(new ResumeToken(Map.of())));
+                                });
+            }
+            runner.tell(_ -> {
+                starts.forEach(sink::add);
+                notices.assigned(
+                        partitions(starts.stream().map(Mark::lease)), subscription.resumeToken());
+            });
+        }
+
+        @Override
+        public void revoked(List<Lease> leases) {
+            runner.tell(_ -> {
+                try {
+                    sink.flush();
+                } catch (IOException gone) {
+                    // The run ends at its next write; what was not sent is not committed.
+                }
+                leases.forEach(sink::remove);
+                notices.revoked(partitions(leases.stream()));
+                member.changed();
+            });
+        }
+
+        @Override
+        public void needsPosition(List<TopicPartition> missing) {
+            throw new IllegalStateException("a stream always has a start position");
+        }
+
+        @Override
+        public void failed(Rejected why) {
+            runner.fail(why);
+        }
     }
 }

@@ -4,7 +4,6 @@ import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.ReadRight;
 import io.taffrail.gateway.consume.PullRefused.Reason;
 import io.taffrail.gateway.link.Answer;
-import io.taffrail.gateway.link.GroupCalls.Committed;
 import io.taffrail.gateway.link.GroupCalls.Position;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.access.Access;
@@ -15,12 +14,14 @@ import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Sleeper;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,10 +31,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PullConsumer {
 
-    private static final long RETRY_NS = 100_000_000;
+    private static final long RETRY_MS = 10;
 
-    /** The same bound on a commit that is refused for now, whatever a poll's own is. */
-    private static final long COMMIT_NS = 5_000_000_000L;
+    /** How long a commit waits for its partitions to be assigned. */
+    private static final long ASSIGNMENT_MS = 5_000;
+
+    /** The member's own limits end these waits earlier. */
+    private static final long GROUP_MS = 120_000;
 
     private final GroupServices services;
     private final String group;
@@ -49,6 +53,7 @@ public final class PullConsumer {
     private boolean isSubscribed;
     private @Nullable TopicPattern pattern;
     private @Nullable MetadataImage matchedIn;
+    private Predicate<Lease> isNew = _ -> false;
     private boolean isOver;
 
     /**
@@ -118,6 +123,7 @@ public final class PullConsumer {
         requireNotAssigned();
         require(topics);
         pattern = null;
+        isNew = createdFromNow(topics::contains);
         join(List.copyOf(topics));
     }
 
@@ -128,6 +134,7 @@ public final class PullConsumer {
         requireNotAssigned();
         TopicPattern before = pattern;
         pattern = topicPattern;
+        isNew = createdFromNow(_ -> true);
         matchedIn = null;
         try {
             follow();
@@ -135,6 +142,10 @@ public final class PullConsumer {
             pattern = before;
             throw e;
         }
+    }
+
+    private Predicate<Lease> createdFromNow(Predicate<String> isRead) {
+        return StartOffsets.Policy.createdAfter(services.subscriptions().image(), isRead);
     }
 
     private void requireNotAssigned() {
@@ -173,13 +184,13 @@ public final class PullConsumer {
     private void join(List<String> topics) {
         PullSource before = source;
         isSubscribed = true;
-        if (before != null && before.failure() == null && before.topics().equals(topics)) {
+        if (before != null && !before.hasFailed() && before.topics().equals(topics)) {
             return;
         }
         if (before != null) {
-            before.end(false).join();
+            await(before.end(false));
         }
-        source = PullSource.subscribed(services, options, group, topics, wake);
+        source = newSource(topics);
     }
 
     /** Reads exactly these partitions, independently of the group's members. */
@@ -194,16 +205,22 @@ public final class PullConsumer {
         }
         require(partitions.stream().map(TopicPartition::topic).distinct().toList());
         if (source != null) {
-            source.end(false).join();
+            await(source.end(false));
         }
-        source = PullSource.assigned(services, options, group, partitions, wake);
+        isNew = createdFromNow(right.topics()::contains);
+        source = newSource(List.of());
+        source.assign(partitions);
+    }
+
+    private PullSource newSource(List<String> topics) {
+        return new PullSource(services, options, group, topics, isNew, wake);
     }
 
     /** Reads nothing any more; gives up a subscription and assignments. */
     public synchronized void unsubscribe() {
         requireAlive();
         if (source != null) {
-            source.end(true).join();
+            await(source.end(true));
         }
         source = null;
         isSubscribed = false;
@@ -219,7 +236,7 @@ public final class PullConsumer {
     /** What the consumer reads now. */
     public synchronized Set<TopicPartition> assignment() {
         requireAlive();
-        return source == null ? Set.of() : source.positions().assigned();
+        return source == null ? Set.of() : source.assignment();
     }
 
     private synchronized void requireAlive() {
@@ -269,9 +286,14 @@ public final class PullConsumer {
         return polls.poll(timeoutMs, bytesMax, retry);
     }
 
+    /** The batch could not be written to the client, so it is not acknowledged. */
+    public void unsent(PullBatch batch) {
+        polls.unsent(batch);
+    }
+
     /** The next offset of each partition after everything that was delivered. */
     public Map<TopicPartition, Long> delivered() {
-        return reading().positions().delivered();
+        return reading().delivered();
     }
 
     /**
@@ -281,37 +303,21 @@ public final class PullConsumer {
      */
     public void commit(Map<TopicPartition, Long> nextOffsets, Map<TopicPartition, String> notes)
             throws InterruptedException {
-        long beginNs = services.clock().nanoTime();
-        while (true) {
-            PullSource now = sourceOrNone();
-            Answer<Committed> answer = now.commit(nextOffsets, notes).join();
-            if (!(answer instanceof Answer.Refused<Committed> refused)) {
-                return;
-            }
-            boolean isLate = services.clock().nanoTime() - beginNs >= COMMIT_NS;
-            if (isLate || !isRetriable(refused.rejected())) {
-                throw PullRefused.by(refused.rejected());
-            }
-            LockSupport.parkNanos(RETRY_NS);
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
-        }
+        awaitUntil(() -> sourceOrNone().holds(nextOffsets.keySet()), ASSIGNMENT_MS);
+        var response = sourceOrNone().commit(nextOffsets, notes);
+        await(response);
+        given(
+                response.getNow(
+                        Answer.refused(
+                                Rejection.REQUEST_TIMED_OUT,
+                                "the commit of group " + group + " timed out")));
     }
 
     /** A consumer that reads nothing may still commit, as a client that is not a member. */
     private synchronized PullSource sourceOrNone() {
         requireAlive();
         PullSource now = source;
-        return now == null ? PullSource.assigned(services, options, group, Set.of(), wake) : now;
-    }
-
-    /** A member that is rebalancing commits again under its next epoch. */
-    private static boolean isRetriable(Rejected why) {
-        Rejection reason = why.reason();
-        return (reason.isRetriable() && !reason.isUnknownTopic())
-                || reason == Rejection.STALE_MEMBER_EPOCH
-                || reason == Rejection.UNKNOWN_MEMBER_ID;
+        return now == null ? newSource(List.of()) : now;
     }
 
     /** What the group has committed of these. */
@@ -326,28 +332,40 @@ public final class PullConsumer {
      * @param waitMs how long a partition that is not assigned may take to be
      */
     public void seek(Map<TopicPartition, Long> offsets, long waitMs) throws InterruptedException {
-        PullSource now = reading();
+        if (!awaitUntil(() -> reading().assignment().containsAll(offsets.keySet()), waitMs)) {
+            throw PullRefused.of(
+                    Reason.STATE,
+                    "not all of "
+                            + offsets.keySet()
+                            + " are assigned to consumer "
+                            + name
+                            + ", which has "
+                            + reading().assignment()
+                            + " now");
+        }
+        reading().seek(offsets);
+    }
+
+    private boolean awaitUntil(BooleanSupplier isReached, long waitMs) throws InterruptedException {
         long beginNs = services.clock().nanoTime();
-        while (!now.positions().assigned().containsAll(offsets.keySet())) {
+        while (!isReached.getAsBoolean()) {
             if (services.clock().nanoTime() - beginNs >= waitMs * 1_000_000) {
-                throw PullRefused.of(
-                        Reason.STATE,
-                        "not all of "
-                                + offsets.keySet()
-                                + " are assigned to consumer "
-                                + name
-                                + ", which has "
-                                + now.positions().assigned()
-                                + " now");
+                return false;
             }
-            LockSupport.parkNanos(RETRY_NS / 10);
+            sleeper().sleep(RETRY_MS);
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            now = reading();
         }
-        offsets.forEach(now.positions()::seek);
-        now.sought();
+        return true;
+    }
+
+    private void await(CompletableFuture<?> result) {
+        sleeper().await(result, GROUP_MS);
+    }
+
+    private Sleeper sleeper() {
+        return services.subscriptions().fetches().reader().sleeper();
     }
 
     private static <T> T given(Answer<T> answer) {

@@ -1,12 +1,18 @@
 package io.taffrail.gateway.consume;
 
+import io.taffrail.gateway.consume.Lease.Mark;
 import io.taffrail.gateway.consume.PullRefused.Reason;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -28,15 +34,17 @@ final class PullPolls {
     private final PullBudget budget;
     private final Supplier<PullSource> source;
     private final Semaphore wake;
-    private final PullReader reader;
+
     private final ReentrantLock turn = new ReentrantLock();
 
     // Guarded by the turn.
+    private PullReader reader;
+    private Set<UUID> topicIds = Set.of();
     private long number;
     private List<Range> lastBatch = List.of();
 
     /** What the last batch covered of one partition. */
-    private record Range(TopicPartition partition, long from, long to) {}
+    private record Range(PullSource source, Mark from, long to) {}
 
     /**
      * @param source what to read from now; throws when there is nothing
@@ -55,12 +63,15 @@ final class PullPolls {
         this.budget = budget;
         this.source = source;
         this.wake = wake;
-        this.reader =
-                new PullReader(
-                        services.subscriptions().fetches().reader(options.isolation()),
-                        services.subscriptions().fetches().schemas(),
-                        wake,
-                        services.clock()::nanoTime);
+        this.reader = newReader();
+    }
+
+    private PullReader newReader() {
+        return new PullReader(
+                services.subscriptions().fetches().reader(options.isolation()),
+                services.subscriptions().fetches().schemas(),
+                wake,
+                services.clock()::nanoTime);
     }
 
     /**
@@ -111,15 +122,28 @@ final class PullPolls {
     private PullBatch next(long timeoutMs, long bytesMax) throws InterruptedException {
         var gathering = new PullGathering(options.format(), bytesMax, budget);
         List<PullPiece> pieces = new ArrayList<>();
+        List<Range> ranges = new ArrayList<>();
         boolean isGiven = false;
         try {
             long beginNs = services.clock().nanoTime();
             while (true) {
                 wake.drainPermits();
                 PullSource from = source.get();
-                Map<TopicPartition, Long> positions = from.positions().readable();
-                reader.round(positions, gathering, from::restart);
-                pieces.addAll(from.positions().deliver(gathering.takePieces()));
+                Map<TopicPartition, Mark> marks = from.readable();
+                Map<TopicPartition, Long> starts = positions(marks);
+                reader.round(
+                        starts,
+                        gathering,
+                        partition -> from.restart(Objects.requireNonNull(marks.get(partition))));
+                for (PullPiece piece : gathering.takePieces()) {
+                    Mark start =
+                            Objects.requireNonNull(marks.get(piece.partition()))
+                                    .at(piece.fromOffset());
+                    if (from.deliver(start, piece) && !piece.isEmpty()) {
+                        pieces.add(piece);
+                        ranges.add(new Range(from, start, piece.nextOffset()));
+                    }
+                }
                 long waitedMs = (services.clock().nanoTime() - beginNs) / 1_000_000;
                 long leftMs = timeoutMs - waitedMs;
                 boolean isEnough = gathering.isFull() || gathering.bytes() >= options.bytesMin();
@@ -127,17 +151,48 @@ final class PullPolls {
                     break;
                 }
                 refuse(gathering, from.isMember(), false);
-                reader.await(from.positions().readable(), leftMs);
+                Map<TopicPartition, Long> positions = positions(from.readable());
+                reader.await(positions, leftMs);
             }
             if (gathering.bytes() == 0) {
                 refuse(gathering, source.get().isMember(), true);
             }
-            lastBatch = ranges(pieces);
+            lastBatch = ranges;
             isGiven = true;
             return batch(pieces, gathering);
         } finally {
             if (!isGiven) {
+                ranges.forEach(range -> range.source().rewind(range.from()));
                 budget.giveBack(gathering.takenBytes());
+            }
+        }
+    }
+
+    /** Drops the fetches in flight when the topics change, since one may have been recreated. */
+    private Map<TopicPartition, Long> positions(Map<TopicPartition, Mark> marks) {
+        Map<TopicPartition, Long> positions = new LinkedHashMap<>();
+        Set<UUID> ids = new HashSet<>();
+        marks.forEach((partition, mark) -> {
+            positions.put(partition, mark.offset());
+            ids.add(mark.lease().topicId);
+        });
+        if (!ids.equals(topicIds)) {
+            topicIds = ids;
+            reader = newReader();
+        }
+        return positions;
+    }
+
+    /** The response could not be written, so the next poll delivers its records again. */
+    void unsent(PullBatch batch) {
+        if (turn.tryLock()) {
+            try {
+                if (batch.number() == number) {
+                    lastBatch.forEach(range -> range.source().rewind(range.from()));
+                    lastBatch = List.of();
+                }
+            } finally {
+                turn.unlock();
             }
         }
     }
@@ -173,9 +228,13 @@ final class PullPolls {
         boolean isGiven = false;
         try {
             for (Range range : lastBatch) {
-                // Partitions that were since assigned to another member are left to that member.
-                if (from.positions().has(range.partition())) {
-                    reader.again(range.partition(), range.from(), range.to(), gathering);
+                // A released partition is left to its next owner, who starts before these records.
+                if (range.source() == from && from.isRepeatable(range.from())) {
+                    reader.again(
+                            range.from().lease().partition,
+                            range.from().offset(),
+                            range.to(),
+                            gathering);
                 }
             }
             if (gathering.isOverBudget()) {
@@ -196,12 +255,5 @@ final class PullPolls {
 
     private PullBatch batch(List<PullPiece> pieces, PullGathering gathering) {
         return new PullBatch(number, pieces, () -> budget.giveBack(gathering.takenBytes()));
-    }
-
-    private static List<Range> ranges(List<PullPiece> pieces) {
-        return pieces.stream()
-                .filter(piece -> !piece.isEmpty())
-                .map(piece -> new Range(piece.partition(), piece.fromOffset(), piece.nextOffset()))
-                .toList();
     }
 }

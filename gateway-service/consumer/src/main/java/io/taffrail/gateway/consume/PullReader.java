@@ -113,10 +113,13 @@ final class PullReader {
         if (prompt.isEmpty()) {
             return;
         }
-        CompletableFuture.allOf(
-                        prompt.stream().map(Probe::answer).toArray(CompletableFuture<?>[]::new))
-                .completeOnTimeout(null, PROMPT_MS, TimeUnit.MILLISECONDS)
-                .join();
+        reader.sleeper()
+                .await(
+                        CompletableFuture.allOf(
+                                prompt.stream()
+                                        .map(Probe::answer)
+                                        .toArray(CompletableFuture<?>[]::new)),
+                        PROMPT_MS);
         for (Probe late : prompt) {
             if (!late.answer().isDone()) {
                 late.answer().thenRun(wake::release);

@@ -1,331 +1,256 @@
 package io.taffrail.gateway.consume;
 
+import io.taffrail.gateway.consume.Lease.Mark;
+import io.taffrail.gateway.consume.Lease.Phase;
+import io.taffrail.gateway.consume.MemberCommits.Request;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.GroupCalls.Committed;
-import io.taffrail.gateway.link.GroupMember;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
-import java.util.ArrayList;
-import java.util.HashMap;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which partitions a pull consumer reads, from one subscription or one assignment until the next:
- * as a member of its group, or alone. Finds out where each begins, and commits. Any thread may use
- * it; the member's turns are on the loop.
+ * The partitions of a pull consumer, from one subscription or assignment until the next. A poll
+ * acknowledges what the polls before it have delivered. Any thread may use it.
  */
-final class PullSource implements GroupMember.Listener {
-
-    private static final long RETRY_MS = 200;
-    private static final long LEAVE_MS = 2_000;
-
-    /**
-     * Far below the rebalance timeout, so that a client that is gone does not delay the other
-     * members for long.
-     */
-    private static final long LET_GO_MS = 5_000;
-
-    private static final int NO_EPOCH = -1;
-
+final class PullSource implements Member.Transport {
     private final GroupServices services;
-    private final PullOptions options;
     private final String group;
     private final List<String> topics;
     private final Semaphore wake;
-    private final @Nullable GroupMember member;
-    private final PullPositions positions = new PullPositions();
-    private final Queue<LettingGo> lettingGo = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean isBeginning = new AtomicBoolean();
-    private final AtomicBoolean isCommitting = new AtomicBoolean();
+    private final MemberPartitions partitions;
+    private final Member member;
     private volatile @Nullable PullRefused failure;
-    private volatile boolean isOver;
+    private volatile List<TopicPartition> withoutPosition = List.of();
 
-    /** Revoked partitions that wait until the client has acknowledged their records. */
-    private record LettingGo(Set<TopicPartition> partitions, CompletableFuture<Void> done) {}
-
-    private PullSource(
+    /**
+     * Joins the group, unless there are no topics.
+     *
+     * @param isNew whether a partition was created after the client subscribed
+     * @param wake gets a permit when there may be more to read
+     */
+    PullSource(
             GroupServices services,
             PullOptions options,
             String group,
             List<String> topics,
-            boolean isMember,
+            Predicate<Lease> isNew,
             Semaphore wake) {
         this.services = services;
-        this.options = options;
         this.group = group;
         this.topics = topics;
         this.wake = wake;
+        this.partitions = new MemberPartitions(options.commitsItself());
+        StartPosition from =
+                switch (options.reset()) {
+                    case EARLIEST -> new StartPosition.Earliest();
+                    case LATEST -> new StartPosition.Latest();
+                    case NONE -> null;
+                };
         this.member =
-                isMember
-                        ? new GroupMember(
-                                services.calls(),
-                                services.loop(),
-                                group,
-                                services.newMemberId(),
-                                topics,
-                                this)
-                        : null;
+                new Member(
+                        services,
+                        group,
+                        topics,
+                        partitions,
+                        new StartOffsets.Policy(from, false, options.isolation(), isNew),
+                        this);
+        member.start();
     }
 
-    /** Joins the group; with no topics it waits outside until there are some. */
-    static PullSource subscribed(
-            GroupServices services,
-            PullOptions options,
-            String group,
-            List<String> topics,
-            Semaphore wake) {
-        var source = new PullSource(services, options, group, topics, !topics.isEmpty(), wake);
-        if (source.member != null) {
-            source.member.start();
+    /** Reads these, whatever the group's members do. */
+    void assign(Collection<TopicPartition> chosen) {
+        MetadataImage image = services.subscriptions().image();
+        for (TopicPartition partition : chosen) {
+            TopicImage topic = image.topic(partition.topic());
+            if (topic != null) {
+                partitions.assign(partition, topic.id());
+            }
         }
-        return source;
-    }
-
-    /** Reads exactly these, whatever the group's members do. */
-    static PullSource assigned(
-            GroupServices services,
-            PullOptions options,
-            String group,
-            Set<TopicPartition> partitions,
-            Semaphore wake) {
-        var source = new PullSource(services, options, group, List.of(), false, wake);
-        source.onAssigned(partitions);
-        return source;
-    }
-
-    PullPositions positions() {
-        return positions;
+        member.changed();
     }
 
     /** Whether the group decides what is read. */
     boolean isMember() {
-        return member != null;
+        return !topics.isEmpty();
     }
 
     List<String> topics() {
         return topics;
     }
 
+    /** Whether the group has rejected the member for good. */
+    boolean hasFailed() {
+        return failure != null;
+    }
+
     /** Why no more records can come, or null. */
     @Nullable PullRefused failure() {
-        return failure;
+        List<TopicPartition> missing = withoutPosition;
+        if (failure != null || missing.isEmpty()) {
+            return failure;
+        }
+        List<Lease> open =
+                partitions.where(lease ->
+                        lease.phase == Phase.LOCATING && missing.contains(lease.partition));
+        return open.isEmpty()
+                ? null
+                : PullRefused.of(
+                        PullRefused.Reason.STATE,
+                        "group "
+                                + group
+                                + " has no offset of "
+                                + open.stream().map(lease -> lease.partition).toList()
+                                + " that is still there, and auto.offset.reset is none:"
+                                + " POST positions, or choose earliest or latest");
+    }
+
+    /** What it reads now, in order. A member's start position is committed before it is listed. */
+    Set<TopicPartition> assignment() {
+        List<TopicPartition> missing = withoutPosition;
+        Set<TopicPartition> all = new LinkedHashSet<>();
+        partitions
+                .where(lease ->
+                        lease.phase == Phase.READING
+                                || lease.phase == Phase.LOCATING
+                                        && (!isMember()
+                                                || lease.isOutOfRange
+                                                || missing.contains(lease.partition)))
+                .forEach(lease -> all.add(lease.partition));
+        return all;
+    }
+
+    /** Whether it has these, or is about to. */
+    boolean holds(Collection<TopicPartition> wanted) {
+        return member.objection(wanted) == null;
+    }
+
+    /** Where to read next. */
+    Map<TopicPartition, Mark> readable() {
+        if (!isMember()) {
+            List<Lease> recreated = partitions.where(this::isRecreated);
+            if (!recreated.isEmpty()) {
+                assign(recreated.stream().map(lease -> lease.partition).toList());
+            }
+        }
+        Map<TopicPartition, Mark> marks = new LinkedHashMap<>();
+        partitions
+                .positions(lease -> lease.phase == Phase.READING && !isRecreated(lease))
+                .forEach(mark -> marks.put(mark.lease().partition, mark));
+        return marks;
+    }
+
+    /** Reads go by name, so this is asked again after each. */
+    private boolean isRecreated(Lease lease) {
+        TopicImage topic = services.subscriptions().image().topic(lease.partition.topic());
+        return topic != null && !topic.id().equals(lease.topicId);
     }
 
     /**
-     * The client has processed the last records, so revoked partitions can be committed and
-     * released.
+     * Takes a piece that was read at the mark, unless its partition was revoked or sought
+     * meanwhile.
      */
-    void acknowledge() {
-        positions.acknowledge();
-        if (options.commitsItself() && isCommitting.compareAndSet(false, true)) {
-            commitAcknowledged().whenComplete((_, _) -> isCommitting.set(false));
-        }
-        letGo();
+    boolean deliver(Mark from, PullPiece piece) {
+        return !isRecreated(from.lease())
+                && partitions.deliver(
+                        from,
+                        piece.isEmpty() ? Lease.UNKNOWN : piece.nextOffset(),
+                        piece.nextOffset());
     }
 
-    private CompletableFuture<?> commitAcknowledged() {
-        return options.commitsItself()
-                ? commit(positions.toCommit(), Map.of())
-                : CompletableFuture.completedFuture(null);
+    /** Whether the next poll would acknowledge what was delivered from the mark. */
+    boolean isRepeatable(Mark from) {
+        return partitions.find(from.lease().partition) == from.lease()
+                && !isRecreated(from.lease());
+    }
+
+    /** What was delivered from the mark has not reached the client. */
+    void rewind(Mark to) {
+        partitions.rewind(to);
+    }
+
+    /** The log does not have the position: starts again where the options say. */
+    void restart(Mark at) {
+        partitions.relocate(at);
+        member.changed();
+    }
+
+    void seek(Map<TopicPartition, Long> offsets) {
+        partitions
+                .where(lease -> offsets.containsKey(lease.partition))
+                .forEach(lease ->
+                        partitions.seek(
+                                lease, Objects.requireNonNull(offsets.get(lease.partition))));
+        member.changed();
+        wake.release();
+    }
+
+    /** The next offset of each partition after everything that was delivered. */
+    Map<TopicPartition, Long> delivered() {
+        Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
+        partitions
+                .positions(lease -> lease.isUsed && !isRecreated(lease))
+                .forEach(mark -> offsets.put(mark.lease().partition, mark.offset()));
+        return offsets;
+    }
+
+    /** The client has processed the last records. */
+    void acknowledge() {
+        partitions.acknowledge(partitions.positions(lease -> lease.isUsed));
+        member.commit();
     }
 
     /** Commits the offsets of the next records to process. */
     CompletableFuture<Answer<Committed>> commit(
             Map<TopicPartition, Long> nextOffsets, Map<TopicPartition, String> notes) {
-        if (nextOffsets.isEmpty()) {
-            return CompletableFuture.completedFuture(Answer.of(Committed.DONE));
-        }
-        for (TopicPartition partition : nextOffsets.keySet()) {
-            if (positions.isLost(partition)) {
-                return CompletableFuture.completedFuture(
-                        Answer.refused(
-                                Rejection.ILLEGAL_GENERATION,
-                                partition
-                                        + " went to another member of group "
-                                        + group
-                                        + ", so its offsets are the other's to commit"));
-            }
-        }
-        return services.calls()
-                .commit(
-                        group,
-                        member == null ? "" : member.id(),
-                        member == null ? NO_EPOCH : member.epoch(),
-                        nextOffsets,
-                        notes)
-                .whenComplete((answer, _) -> {
-                    if (answer instanceof Answer.Given<Committed>) {
-                        positions.committed(nextOffsets);
-                    }
-                });
+        return nextOffsets.isEmpty()
+                ? CompletableFuture.completedFuture(Answer.of(Committed.DONE))
+                : member.commit(new Request.Chosen(nextOffsets, notes));
     }
 
     /**
      * Reads no more and leaves the group.
      *
      * @param isWanted whether the client asked for it, and so has processed the delivered records
-     * @return completes when the coordinator has answered, or cannot be reached
      */
     CompletableFuture<?> end(boolean isWanted) {
         if (isWanted) {
-            positions.acknowledge();
+            acknowledge();
         }
-        isOver = true;
-        CompletableFuture<?> committed =
-                commitAcknowledged().completeOnTimeout(null, LEAVE_MS, TimeUnit.MILLISECONDS);
-        return committed
-                .thenCompose(_ -> {
-                    positions.forget(positions.assigned());
-                    letGo();
-                    wake.release();
-                    return member == null
-                            ? CompletableFuture.completedFuture(null)
-                            : member.leave();
-                })
-                .completeOnTimeout(null, LEAVE_MS, TimeUnit.MILLISECONDS);
+        return member.leave().thenRun(wake::release);
     }
 
     @Override
-    public void onAssigned(Set<TopicPartition> partitions) {
-        positions.add(partitions);
-        begin();
-    }
-
-    /** The position of that partition is not in its log: starts again where the options say. */
-    void restart(TopicPartition partition) {
-        positions.restart(partition);
-        begin();
-    }
-
-    /** Asking the coordinator and the logs waits, so it has a thread of its own. */
-    private void begin() {
-        if (!isOver && isBeginning.compareAndSet(false, true)) {
-            Thread.ofVirtual()
-                    .name("pull-positions")
-                    .start(() -> {
-                        boolean isDone = tryToBegin();
-                        isBeginning.set(false);
-                        if (!isDone) {
-                            services.loop().schedule(RETRY_MS, this::begin);
-                        } else if (!positions.unknown().isEmpty() && failure == null) {
-                            begin();
-                        }
-                    });
-        }
-    }
-
-    private boolean tryToBegin() {
-        Map<TopicPartition, Boolean> unknown = positions.unknown();
-        if (unknown.isEmpty()) {
-            return true;
-        }
-        List<TopicPartition> all = List.copyOf(unknown.keySet());
-        Map<TopicPartition, Long> found = new HashMap<>();
-        switch (services.calls().committed(group, all).join()) {
-            case Answer.Given<Map<TopicPartition, Long>> given -> found.putAll(given.value());
-            case Answer.Refused<Map<TopicPartition, Long>> _ -> {
-                return false;
-            }
-        }
-        found.keySet().removeIf(partition -> unknown.getOrDefault(partition, true));
-        positions.committed(found);
-        List<TopicPartition> rest = new ArrayList<>(all);
-        rest.removeAll(found.keySet());
-        if (!rest.isEmpty()) {
-            switch (options.reset()) {
-                case EARLIEST -> {
-                    if (!ask(new StartPosition.Earliest(), rest, found)) {
-                        return false;
-                    }
-                }
-                case LATEST -> {
-                    if (!ask(new StartPosition.Latest(), rest, found)) {
-                        return false;
-                    }
-                }
-                case NONE -> {
-                    failure =
-                            PullRefused.of(
-                                    PullRefused.Reason.STATE,
-                                    "group "
-                                            + group
-                                            + " has no offset of "
-                                            + rest
-                                            + " that is still there, and auto.offset.reset is none:"
-                                            + " POST positions, or choose earliest or latest");
-                }
-            }
-        }
-        positions.begin(found);
-        wake.release();
-        return true;
-    }
-
-    private boolean ask(
-            StartPosition from, List<TopicPartition> rest, Map<TopicPartition, Long> found) {
-        return switch (services.subscriptions().positions(rest, from, options.isolation())) {
-            case Answer.Given<Map<TopicPartition, Long>> given -> {
-                found.putAll(given.value());
-                yield true;
-            }
-            case Answer.Refused<Map<TopicPartition, Long>> _ -> false;
-        };
-    }
-
-    /** The client chose the next positions. */
-    void sought() {
-        PullRefused before = failure;
-        if (before != null && before.reason() == PullRefused.Reason.STATE) {
-            failure = null;
-        }
-        begin();
+    public void assigned(List<Mark> starts) {
         wake.release();
     }
 
     @Override
-    public CompletableFuture<?> onRevoked(Set<TopicPartition> partitions) {
-        positions.stop(partitions);
-        var going = new LettingGo(partitions, new CompletableFuture<>());
-        lettingGo.add(going);
-        if (isOver || !positions.isUnacknowledged(partitions)) {
-            letGo();
-        } else {
-            // The client is still processing them, until its next poll.
-            services.loop().schedule(LET_GO_MS, this::letGo);
-        }
-        return going.done();
-    }
-
-    private void letGo() {
-        for (LettingGo going = lettingGo.poll(); going != null; going = lettingGo.poll()) {
-            LettingGo now = going;
-            commitAcknowledged()
-                    .completeOnTimeout(null, LEAVE_MS, TimeUnit.MILLISECONDS)
-                    .whenComplete((_, _) -> {
-                        positions.forget(now.partitions());
-                        now.done().complete(null);
-                    });
-        }
+    public void revoked(List<Lease> leases) {
+        leases.forEach(partitions::stopped);
     }
 
     @Override
-    public void onLost(Set<TopicPartition> partitions) {
-        positions.forget(partitions);
+    public void needsPosition(List<TopicPartition> missing) {
+        withoutPosition = missing;
+        wake.release();
     }
 
     @Override
-    public void onFailed(Rejected why) {
+    public void failed(Rejected why) {
         failure = PullRefused.by(why);
         wake.release();
     }

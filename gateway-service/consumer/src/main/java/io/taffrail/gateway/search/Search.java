@@ -6,7 +6,6 @@ import io.taffrail.gateway.link.PartitionReader.Fetched;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.search.ReadAhead.Chunk;
-import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
@@ -51,7 +50,7 @@ public final class Search implements AutoCloseable {
         this.reader = reader;
         this.searches = searches;
         long offsets = 0;
-        for (var entry : new ResumeToken(plan.positions()).nextOffsets().entrySet()) {
+        for (var entry : plan.from().nextOffsets().entrySet()) {
             long position = entry.getValue();
             long end = plan.ends().getOrDefault(entry.getKey(), position);
             cursors.add(new Cursor(entry.getKey(), position, Math.max(position, end)));
@@ -87,7 +86,7 @@ public final class Search implements AutoCloseable {
     }
 
     public SearchProgress progress() {
-        return new SearchProgress(records, total, bytes, found, new ResumeToken(positions()));
+        return new SearchProgress(records, total, bytes, found, plan.from().at(positions()));
     }
 
     private Map<TopicPartition, Long> positions() {

@@ -3,13 +3,14 @@ package io.taffrail.gateway.search;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.RecordFilter;
+import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.TablePart;
 import java.util.Map;
 
 /**
  * What to search.
  *
- * @param positions the first offset of each partition
+ * @param from the first offset of each partition
  * @param ends the offset behind the last one of each partition
  * @param filter what the records must meet
  * @param limit after how many matches it ends
@@ -18,7 +19,7 @@ import java.util.Map;
  * @param tables of partitions in which only the latest record of each key counts
  */
 public record SearchPlan(
-        Map<TopicPartition, Long> positions,
+        ResumeToken from,
         Map<TopicPartition, Long> ends,
         RecordFilter filter,
         long limit,
@@ -33,6 +34,13 @@ public record SearchPlan(
             RecordFilter filter,
             long limit,
             long bytesMax) {
-        this(positions, ends, filter, limit, bytesMax, Isolation.COMMITTED, Map.of());
+        this(
+                new ResumeToken(positions),
+                ends,
+                filter,
+                limit,
+                bytesMax,
+                Isolation.COMMITTED,
+                Map.of());
     }
 }

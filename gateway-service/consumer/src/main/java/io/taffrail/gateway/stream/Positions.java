@@ -89,8 +89,8 @@ public final class Positions {
         return positions;
     }
 
-    /** However many partitions there are, each leader is asked once, or twice for the last ones. */
-    private CompletableFuture<Map<TopicPartition, Answer<Long>>> ask(
+    /** One attempt, which does not block. Each leader is asked once, or twice for the last ones. */
+    public CompletableFuture<Map<TopicPartition, Answer<Long>>> ask(
             StartPosition from, List<TopicPartition> partitions) {
         return switch (from) {
             case StartPosition.Earliest _, StartPosition.Table _ ->

@@ -40,6 +40,12 @@ public interface RecordSink {
     /** The log does not have the position, so reading goes on at another. */
     void reset(TopicPartition partition, long fromOffset, long toOffset) throws IOException;
 
+    /** The position was in a topic that has been deleted and created again. */
+    default void recreated(TopicPartition partition, long fromOffset, long toOffset)
+            throws IOException {
+        reset(partition, fromOffset, toOffset);
+    }
+
     /** The subscription ends for this reason. */
     void refused(Rejected rejected) throws IOException;
 

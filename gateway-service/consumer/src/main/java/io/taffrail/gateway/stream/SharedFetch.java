@@ -85,7 +85,7 @@ final class SharedFetch {
     }
 
     void start() {
-        Thread.ofVirtual().name("fetch-" + partition).start(this::run);
+        reader.sleeper().start(this::run);
     }
 
     void stop() {

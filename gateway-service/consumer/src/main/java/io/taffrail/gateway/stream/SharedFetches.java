@@ -7,9 +7,12 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The shared fetches of this gateway: one begins with a partition's first subscriber and ends with
@@ -29,7 +32,7 @@ public final class SharedFetches {
     private volatile int size;
 
     /** One partition as one isolation sees it. */
-    private record Feed(TopicPartition partition, Isolation isolation) {}
+    private record Feed(TopicPartition partition, @Nullable UUID topicId, Isolation isolation) {}
 
     /** For records without schemas. */
     public SharedFetches(PartitionReader reader, FeedLimits limits) {
@@ -49,12 +52,12 @@ public final class SharedFetches {
     }
 
     synchronized SharedFetch join(
-            TopicPartition partition, Isolation isolation, Wakeup subscriber) {
-        var feed = new Feed(partition, isolation);
+            Subscription.Cursor cursor, Isolation isolation, Wakeup subscriber) {
+        TopicPartition partition = cursor.partition();
+        var feed = new Feed(partition, cursor.topicId(), isolation);
         SharedFetch fetch = fetches.get(feed);
         if (fetch == null || fetch.ring().failure() != null) {
-            // A failed fetch has ended its subscriptions. A new subscriber may find the topic
-            // created again.
+            // A failed fetch has ended; the next one may succeed.
             fetch =
                     new SharedFetch(
                             partition,
@@ -73,10 +76,10 @@ public final class SharedFetches {
     }
 
     synchronized void leave(
-            TopicPartition partition, Isolation isolation, SharedFetch fetch, Wakeup subscriber) {
+            Subscription.Cursor cursor, Isolation isolation, SharedFetch fetch, Wakeup subscriber) {
         if (fetch.remove(subscriber)) {
             fetch.stop();
-            fetches.remove(new Feed(partition, isolation), fetch);
+            fetches.remove(new Feed(cursor.partition(), cursor.topicId(), isolation), fetch);
             size = fetches.size();
         }
     }
@@ -112,6 +115,11 @@ public final class SharedFetches {
 
     public PartitionReader reader(Isolation isolation) {
         return isolation == Isolation.COMMITTED ? committed : uncommitted;
+    }
+
+    /** Starts the threads of subscriptions. */
+    Executor threads() {
+        return committed.sleeper()::start;
     }
 
     /** The schemas that what is read may have. */

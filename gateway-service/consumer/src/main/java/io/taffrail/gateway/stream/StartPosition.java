@@ -31,8 +31,20 @@ public sealed interface StartPosition {
      */
     record Table() implements StartPosition {}
 
-    /** At given offsets; partitions that are not named begin at their first record. */
-    record At(Map<TopicPartition, Long> nextOffsets) implements StartPosition {}
+    /**
+     * At given offsets; partitions that are not named begin at their first record.
+     *
+     * @param isResumed whether a client returns with the position that it was given
+     */
+    record At(ResumeToken token, boolean isResumed) implements StartPosition {
+        public At(Map<TopicPartition, Long> nextOffsets) {
+            this(new ResumeToken(nextOffsets), false);
+        }
+
+        public Map<TopicPartition, Long> nextOffsets() {
+            return token.nextOffsets();
+        }
+    }
 
     Pattern SHORT_DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
 
@@ -60,14 +72,15 @@ public sealed interface StartPosition {
             default -> {}
         }
         if (text.startsWith("resume:")) {
-            return new At(ResumeToken.parse(text.substring("resume:".length())).nextOffsets());
+            return new At(ResumeToken.parse(text.substring("resume:".length())), true);
         }
         StartPosition byTime = parseTime(text, nowMs);
         if (byTime != null) {
             return byTime;
         }
         if (text.contains("=")) {
-            return new At(ResumeToken.parse(text).nextOffsets());
+            ResumeToken token = ResumeToken.parse(text);
+            return new At(token, !token.topicIds().isEmpty());
         }
         throw new IllegalArgumentException(
                 "from '"

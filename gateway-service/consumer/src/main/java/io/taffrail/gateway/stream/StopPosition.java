@@ -20,7 +20,11 @@ public sealed interface StopPosition {
     record Before(StartPosition.Since time) implements StopPosition {}
 
     /** Before given offsets; partitions that are not named are read to their end. */
-    record At(Map<TopicPartition, Long> offsets) implements StopPosition {}
+    record At(ResumeToken token) implements StopPosition {
+        public At(Map<TopicPartition, Long> offsets) {
+            this(new ResumeToken(offsets));
+        }
+    }
 
     /**
      * Reads a time in the forms of {@link StartPosition}, a resume token, or {@code latest}.
@@ -37,7 +41,7 @@ public sealed interface StopPosition {
         return switch (position) {
             case StartPosition.Latest _ -> new End();
             case StartPosition.Since since -> new Before(since);
-            case StartPosition.At at -> new At(at.nextOffsets());
+            case StartPosition.At at -> new At(at.token());
             case null, default ->
                     throw new IllegalArgumentException(
                             "to '"
@@ -58,7 +62,10 @@ public sealed interface StopPosition {
         }
         return switch (this) {
             case End _ -> ends;
-            case At at -> Answer.of(earlier(latest, at.offsets()));
+            case At at ->
+                    subscriptions
+                            .current(at.token(), partitions)
+                            .map(token -> earlier(latest, token.nextOffsets()));
             case Before before ->
                     subscriptions
                             .positions(partitions, before.time(), isolation)

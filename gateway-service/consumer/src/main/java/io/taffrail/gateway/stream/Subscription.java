@@ -1,10 +1,13 @@
 package io.taffrail.gateway.stream;
 
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,13 +19,25 @@ public final class Subscription {
     private final List<Cursor> cursors = new ArrayList<>();
     private final Credit credit;
     private final boolean isAssigned;
+    private final Map<String, String> shortTopicIds = new HashMap<>();
+    private List<Restart> restarts = List.of();
+    private Map<TopicPartition, Long> inherited = Map.of();
+    private boolean hasTopicIds;
+    private boolean hasRemovals;
     private boolean isPaused;
     private boolean wasCaughtUp;
     private long recordsLeft;
 
+    /**
+     * A position in a deleted topic, and the one that replaces it in the topic of the same name.
+     */
+    record Restart(TopicPartition partition, long from, long to) {}
+
     /** One partition of the subscription. */
     public static final class Cursor {
         private final TopicPartition partition;
+        private @Nullable UUID topicId;
+        private boolean isRemoved;
         private long position;
         private boolean isLive;
 
@@ -40,6 +55,15 @@ public final class Subscription {
 
         public long position() {
             return position;
+        }
+
+        /** Null when any topic of the name is meant. */
+        @Nullable UUID topicId() {
+            return topicId;
+        }
+
+        boolean isRemoved() {
+            return isRemoved;
         }
 
         /** What leaves out records at the present position, or null for nothing. */
@@ -63,6 +87,54 @@ public final class Subscription {
         this.credit = credit;
         this.recordsLeft = recordsMax;
         this.isAssigned = isAssigned;
+    }
+
+    /** Binds the positions to the topics of that image. */
+    public Subscription in(MetadataImage image) {
+        hasTopicIds = ResumeToken.hasTopicIds(image);
+        for (Cursor cursor : cursors) {
+            TopicImage topic = image.topic(cursor.partition.topic());
+            if (topic != null) {
+                bind(cursor, topic.id());
+            }
+        }
+        return this;
+    }
+
+    private void bind(Cursor cursor, UUID topicId) {
+        cursor.topicId = topicId;
+        if (hasTopicIds) {
+            shortTopicIds.put(cursor.partition.topic(), ResumeToken.shortId(topicId));
+        }
+    }
+
+    /**
+     * Keeps the positions of a member's earlier connection in its tokens, until their partitions
+     * are assigned: the client remembers only its last token.
+     */
+    public void inherit(ResumeToken earlier) {
+        inherited = new HashMap<>(earlier.nextOffsets());
+        inherited.keySet().removeIf(this::has);
+        earlier.topicIds().forEach(shortTopicIds::putIfAbsent);
+    }
+
+    /** Replaces the positions in recreated topics; the subscriber is told first. */
+    Subscription restartingAt(Map<TopicPartition, Long> starts) {
+        restarts = new ArrayList<>();
+        for (Cursor cursor : cursors) {
+            Long start = starts.get(cursor.partition);
+            if (start != null) {
+                restarts.add(new Restart(cursor.partition, cursor.position, start));
+                cursor.position = start;
+            }
+        }
+        return this;
+    }
+
+    List<Restart> takeRestarts() {
+        List<Restart> taken = restarts;
+        restarts = List.of();
+        return taken;
     }
 
     /** Begins with the latest record of each key, and goes on with all that come. */
@@ -96,6 +168,21 @@ public final class Subscription {
         cursors.add(new Cursor(partition, position));
     }
 
+    public void add(TopicPartition partition, UUID topicId, long position) {
+        add(partition, position);
+        if (!inherited.isEmpty()) {
+            boolean isRecreated =
+                    !new ResumeToken(Map.of(), shortTopicIds).isOf(partition.topic(), topicId);
+            inherited
+                    .keySet()
+                    .removeIf(each ->
+                            isRecreated
+                                    ? each.topic().equals(partition.topic())
+                                    : each.equals(partition));
+        }
+        bind(cursors.getLast(), topicId);
+    }
+
     /**
      * Ends a partition.
      *
@@ -106,10 +193,19 @@ public final class Subscription {
         for (Cursor cursor : cursors) {
             if (cursor.partition.equals(partition)) {
                 cursors.remove(cursor);
+                cursor.isRemoved = true;
+                hasRemovals = true;
                 return cursor.position;
             }
         }
         return null;
+    }
+
+    /** Whether a partition was removed since the last call. */
+    boolean takeRemovals() {
+        boolean had = hasRemovals;
+        hasRemovals = false;
+        return had;
     }
 
     public boolean has(TopicPartition partition) {
@@ -210,10 +306,10 @@ public final class Subscription {
     }
 
     public ResumeToken resumeToken() {
-        Map<TopicPartition, Long> positions = new HashMap<>();
+        Map<TopicPartition, Long> positions = new HashMap<>(inherited);
         for (Cursor cursor : cursors) {
             positions.put(cursor.partition, cursor.position);
         }
-        return new ResumeToken(positions);
+        return new ResumeToken(positions, shortTopicIds);
     }
 }

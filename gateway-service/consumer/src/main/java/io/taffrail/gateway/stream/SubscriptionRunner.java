@@ -4,17 +4,16 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.Read;
-import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.Subscription.Cursor;
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +31,8 @@ public final class SubscriptionRunner {
 
     private static final long IDLE_NS = 1_000_000_000L;
 
-    private static final ThreadFactory THREADS = Thread.ofVirtual().name("subscription").factory();
-
     private final SharedFetches fetches;
+    private final ClusterMetadata metadata;
     private final SubscribeOptions options;
     private final Subscription subscription;
     private final RecordSink sink;
@@ -45,8 +43,9 @@ public final class SubscriptionRunner {
     private final Wakeup wakeup = new Wakeup();
     private final ConcurrentLinkedQueue<Consumer<Subscription>> commands =
             new ConcurrentLinkedQueue<>();
-    private final Map<TopicPartition, SharedFetch> joined = new HashMap<>(2);
+    private final JoinedFetches joined;
     private volatile boolean isStopped;
+    private volatile @Nullable Rejected failure;
 
     /** Whether there is work to do when a second has passed. */
     private volatile boolean isTickAwaited;
@@ -68,9 +67,11 @@ public final class SubscriptionRunner {
             RecordSink sink,
             LongSupplier nanoTime) {
         this.fetches = fetches;
+        this.metadata = metadata;
         this.options = options;
         this.subscription = subscription;
         this.sink = sink;
+        this.joined = new JoinedFetches(fetches, options.isolation(), wakeup);
         this.delivery =
                 new Delivery(
                         options,
@@ -104,6 +105,12 @@ public final class SubscriptionRunner {
         wakeup.signal();
     }
 
+    /** Ends the run soon, and tells the receiver why; any thread may call. */
+    public void fail(Rejected why) {
+        failure = why;
+        wakeup.signal();
+    }
+
     /**
      * Sends until the subscription is stopped, is complete, or cannot go on.
      *
@@ -127,13 +134,12 @@ public final class SubscriptionRunner {
      */
     public CompletableFuture<Void> start() {
         var over = new CompletableFuture<Void>();
-        wakeup.onSignal(() -> THREADS.newThread(() -> workOn(over)).start());
-        THREADS.newThread(
-                        () -> {
-                            begin();
-                            workOn(over);
-                        })
-                .start();
+        wakeup.onSignal(() -> fetches.threads().execute(() -> workOn(over)));
+        fetches.threads()
+                .execute(() -> {
+                    begin();
+                    workOn(over);
+                });
         return over;
     }
 
@@ -159,12 +165,12 @@ public final class SubscriptionRunner {
 
     private void begin() {
         fetches.opened(this);
-        subscription.cursors().forEach(cursor -> join(cursor.partition()));
+        subscription.cursors().forEach(joined::join);
     }
 
     private void leave() {
         fetches.closed(this);
-        joined.forEach(this::leave);
+        joined.leave(_ -> true);
     }
 
     /** Another second has passed. Any thread may call; most subscriptions are not woken. */
@@ -182,9 +188,12 @@ public final class SubscriptionRunner {
     private boolean work() throws IOException {
         mustTryAgain = false;
         growth.follow(subscription);
+        for (Subscription.Restart restart : subscription.takeRestarts()) {
+            sink.recreated(restart.partition(), restart.from(), restart.to());
+        }
         do {
             obey();
-            Rejected objection = options.right().objection();
+            Rejected objection = failure == null ? options.right().objection() : failure;
             if (objection != null && !isOver()) {
                 end(objection);
             }
@@ -224,20 +233,9 @@ public final class SubscriptionRunner {
         for (var command = commands.poll(); command != null; command = commands.poll()) {
             command.accept(subscription);
         }
-        if (subscription.isAssigned() && joined.size() > subscription.cursors().size()) {
-            leaveWhatWasTaken();
+        if (subscription.takeRemovals()) {
+            joined.leave(Cursor::isRemoved);
         }
-    }
-
-    private void leaveWhatWasTaken() {
-        joined.entrySet()
-                .removeIf(entry -> {
-                    boolean isTaken = !subscription.has(entry.getKey());
-                    if (isTaken) {
-                        leave(entry.getKey(), entry.getValue());
-                    }
-                    return isTaken;
-                });
     }
 
     /**
@@ -267,10 +265,14 @@ public final class SubscriptionRunner {
      * @return whether there was something to send
      */
     private boolean sendNext(Cursor cursor) throws IOException {
-        SharedFetch.Ring ring = join(cursor.partition()).ring();
-        Rejected failure = ring.failure();
-        if (failure != null) {
-            end(failure);
+        SharedFetch.Ring ring = joined.join(cursor).ring();
+        if (endsWithTopic(cursor)) {
+            return false;
+        }
+        Rejected why = ring.failure();
+        if (why != null) {
+            joined.leave(cursor::equals);
+            endUnlessTemporary(cursor, why);
             return false;
         }
         long position = cursor.position();
@@ -309,7 +311,9 @@ public final class SubscriptionRunner {
         try {
             switch (catchUpReader.read(cursor.partition(), cursor.position())) {
                 case Answer.Given<FetchedChunk>(FetchedChunk chunk) -> {
-                    delivery.send(cursor, chunk);
+                    if (!endsWithTopic(cursor)) {
+                        delivery.send(cursor, chunk);
+                    }
                     return true;
                 }
                 case Answer.Refused<FetchedChunk>(Rejected rejected) -> refusal = rejected;
@@ -326,25 +330,19 @@ public final class SubscriptionRunner {
     private void onRefused(Cursor cursor, Rejected rejected) throws IOException {
         switch (Read.failure(rejected)) {
             case Read.OutOfRange _ -> reset(cursor, rejected);
-            case Read.Failed _ -> end(rejected);
+            case Read.Failed _ -> endUnlessTemporary(cursor, rejected);
             // The next tick retries.
             case Read.NotAvailable _ -> mustTryAgain = true;
         }
     }
 
     private void reset(Cursor cursor, Rejected rejected) throws IOException {
-        long bound =
-                switch (options.onReset()) {
-                    case EARLIEST -> PartitionReader.EARLIEST;
-                    case LATEST -> PartitionReader.LATEST;
-                    case CLOSE -> {
-                        end(rejected);
-                        yield PartitionReader.LATEST;
-                    }
-                };
-        if (hasEnded) {
+        if (options.onReset() == OnReset.CLOSE) {
+            end(rejected);
             return;
         }
+        boolean isToEnd = options.onReset() == OnReset.LATEST;
+        long bound = isToEnd ? PartitionReader.LATEST : PartitionReader.EARLIEST;
         switch (fetches.reader(options.isolation()).offset(cursor.partition(), bound).join()) {
             case Answer.Given<Long> given -> {
                 sink.reset(cursor.partition(), cursor.position(), given.value());
@@ -372,16 +370,29 @@ public final class SubscriptionRunner {
         return true;
     }
 
+    /** Asked after a read: reads go by name, so they may be of a later topic. */
+    private boolean endsWithTopic(Cursor cursor) throws IOException {
+        UUID topicId = cursor.topicId();
+        if (topicId != null && metadata.image().topic(topicId) == null) {
+            end(
+                    new Rejected(
+                            Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                            "topic " + cursor.partition().topic() + " was deleted"));
+        }
+        return hasEnded;
+    }
+
+    /** A broker may learn of a new topic later than the gateway. */
+    private void endUnlessTemporary(Cursor cursor, Rejected why) throws IOException {
+        if (why.reason().isUnknownTopic() && cursor.topicId() != null) {
+            mustTryAgain = !endsWithTopic(cursor);
+        } else {
+            end(why);
+        }
+    }
+
     private void end(Rejected rejected) throws IOException {
         hasEnded = true;
         sink.refused(rejected);
-    }
-
-    private SharedFetch join(TopicPartition partition) {
-        return joined.computeIfAbsent(partition, p -> fetches.join(p, options.isolation(), wakeup));
-    }
-
-    private void leave(TopicPartition partition, SharedFetch fetch) {
-        fetches.leave(partition, options.isolation(), fetch, wakeup);
     }
 }

@@ -96,6 +96,10 @@ public final class Subscriptions {
     /** Where each of these begins. */
     public Answer<Map<TopicPartition, Long>> positions(
             List<TopicPartition> partitions, StartPosition from, Isolation isolation) {
+        if (from instanceof StartPosition.At at) {
+            return current(at.token(), partitions)
+                    .flatMap(_ -> positions(isolation).resolve(from, partitions));
+        }
         return from instanceof StartPosition.Table
                 ? Answer.refused(
                         Rejection.INVALID_REQUEST,
@@ -104,17 +108,69 @@ public final class Subscriptions {
                 : positions(isolation).resolve(from, partitions);
     }
 
-    private Positions positions(Isolation isolation) {
+    /** The same as a token, which names the topics as they were before the lookup. */
+    public Answer<ResumeToken> start(
+            List<TopicPartition> partitions, StartPosition from, Isolation isolation) {
+        MetadataImage image = metadata.image();
+        return positions(partitions, from, isolation).map(at -> new ResumeToken(at).in(image));
+    }
+
+    /** The token, unless the topic of one of the partitions has been recreated since. */
+    Answer<ResumeToken> current(ResumeToken token, List<TopicPartition> partitions) {
+        MetadataImage image = metadata.image();
+        for (TopicPartition partition : partitions) {
+            Rejected objection = token.objection(partition.topic(), image);
+            if (objection != null) {
+                return Answer.refused(objection);
+            }
+        }
+        return Answer.of(token);
+    }
+
+    public Positions positions(Isolation isolation) {
         return isolation == Isolation.COMMITTED ? committed : uncommitted;
     }
 
     public Answer<Subscription> open(SubscribeOptions options, Credit credit) {
-        if (options.from() instanceof StartPosition.Table) {
-            return partitions(options.right(), options.partitions())
-                    .flatMap(found -> openTable(options, credit, found));
-        }
-        return positions(options.right(), options.partitions(), options.from(), options.isolation())
-                .map(at -> new Subscription(at, credit, options.recordsMax()));
+        // Before the positions, so that a topic that is recreated meanwhile ends the subscription.
+        MetadataImage image = metadata.image();
+        return partitions(options.right(), options.partitions())
+                .flatMap(found ->
+                        switch (options.from()) {
+                            case StartPosition.Table _ -> openTable(options, credit, found);
+                            case StartPosition.At at when options.onReset() != OnReset.CLOSE ->
+                                    resume(options, credit, at, found, image);
+                            default ->
+                                    positions(found, options.from(), options.isolation())
+                                            .map(at ->
+                                                    new Subscription(
+                                                            at, credit, options.recordsMax()));
+                        })
+                .map(subscription -> subscription.in(image));
+    }
+
+    /** The partitions of a recreated topic start where {@code on_reset} says. */
+    private Answer<Subscription> resume(
+            SubscribeOptions options,
+            Credit credit,
+            StartPosition.At at,
+            List<TopicPartition> partitions,
+            MetadataImage image) {
+        List<TopicPartition> recreated =
+                partitions.stream()
+                        .filter(each -> at.token().objection(each.topic(), image) != null)
+                        .toList();
+        StartPosition restart =
+                options.onReset() == OnReset.LATEST
+                        ? new StartPosition.Latest()
+                        : new StartPosition.Earliest();
+        Positions logs = positions(options.isolation());
+        return logs.resolve(at, partitions)
+                .flatMap(before ->
+                        logs.resolve(restart, recreated)
+                                .map(starts ->
+                                        new Subscription(before, credit, options.recordsMax())
+                                                .restartingAt(starts)));
     }
 
     private Answer<Subscription> openTable(

@@ -43,7 +43,7 @@ final class TopicGrowth {
             for (PartitionImage partition : topic.partitions()) {
                 var key = new TopicPartition(name, partition.partition());
                 if (!subscription.has(key)) {
-                    subscription.add(key, 0);
+                    subscription.add(key, topic.id(), 0);
                 }
             }
         }

@@ -16,6 +16,7 @@ import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.HeldSink;
 import io.taffrail.gateway.stream.OnReset;
 import io.taffrail.gateway.stream.OnSlow;
+import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.SharedFetches;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.SubscribeOptions;
@@ -24,11 +25,10 @@ import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.ThreadLoop;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ class GroupSubscriptionTest {
             new ThreadLoop("members", 1_000, clock, Throwable::printStackTrace);
     private final HeldSink sink = new HeldSink();
     private GroupSubscription member;
-    private Thread running;
+    private CompletableFuture<Void> running;
 
     @BeforeEach
     void join() {
@@ -80,12 +80,12 @@ class GroupSubscriptionTest {
                         Credit.unlimited(),
                         sink,
                         new Notes());
-        running = Thread.ofVirtual().start(this::run);
+        running = member.start();
     }
 
     @AfterEach
     void leave() throws InterruptedException {
-        member.runner().stop();
+        member.stop();
         sink.take(100);
         running.join();
         loop.close();
@@ -105,20 +105,11 @@ class GroupSubscriptionTest {
                 .containsExactly(
                         "assigned",
                         "record 0",
-                        "record 1",
                         "revoked",
                         "assigned",
                         "record 0",
                         "record 1",
                         "caught up");
-    }
-
-    private void run() {
-        try {
-            member.run();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private void write(String value) {
@@ -130,7 +121,7 @@ class GroupSubscriptionTest {
     private final class Notes implements GroupSubscription.Notices {
 
         @Override
-        public void assigned(Set<TopicPartition> partitions) {
+        public void assigned(Set<TopicPartition> partitions, ResumeToken position) {
             sink.heard().add("assigned");
         }
 

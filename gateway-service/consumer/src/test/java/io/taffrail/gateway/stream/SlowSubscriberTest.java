@@ -60,7 +60,8 @@ class SlowSubscriberTest {
         await().until(() -> sink.heard().contains("record 0"));
         // While the first record is being taken, the ring moves on without this subscriber.
         var other = new Wakeup();
-        SharedFetch fetch = fetches.join(ORDERS, Isolation.COMMITTED, other);
+        var cursor = new Subscription.Cursor(ORDERS, 0);
+        SharedFetch fetch = fetches.join(cursor, Isolation.COMMITTED, other);
         for (int i = 2; i <= RECORDS; i++) {
             write(i);
         }
@@ -70,7 +71,7 @@ class SlowSubscriberTest {
         assertThat(sink.heard().contains("record 1")).isEqualTo(onSlow == OnSlow.BLOCK);
         runner.stop();
         running.join();
-        fetches.leave(ORDERS, Isolation.COMMITTED, fetch, other);
+        fetches.leave(cursor, Isolation.COMMITTED, fetch, other);
         assertThat(fetches.size()).isZero();
     }
 

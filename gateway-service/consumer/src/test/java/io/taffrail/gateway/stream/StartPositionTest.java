@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.gateway.link.TopicPartition;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,9 +34,23 @@ class StartPositionTest {
         assertThat(parse("resume:orders:0=42,3=7"))
                 .isEqualTo(
                         new StartPosition.At(
-                                Map.of(
-                                        new TopicPartition("orders", 0), 42L,
-                                        new TopicPartition("orders", 3), 7L)));
+                                new ResumeToken(
+                                        Map.of(
+                                                new TopicPartition("orders", 0),
+                                                42L,
+                                                new TopicPartition("orders", 3),
+                                                7L)),
+                                true));
+    }
+
+    @Test
+    void aTokenWithATopicIdIsOfThatTopicOnly() {
+        ResumeToken token = ResumeToken.parse("a@0000002a:1=5;b:0=2");
+
+        assertThat(token).hasToString("a@0000002a:1=5;b:0=2");
+        assertThat(token.isOf("a", new UUID(42L << 32, 0))).isTrue();
+        assertThat(token.isOf("a", new UUID(43L << 32, 0))).isFalse();
+        assertThat(token.isOf("b", new UUID(43L << 32, 0))).isTrue();
     }
 
     @Test

@@ -166,6 +166,9 @@ public record Problem(
                     NON_EMPTY_GROUP,
                     GROUP_SUBSCRIBED_TO_TOPIC,
                     INVALID_TXN_STATE,
+                    ILLEGAL_GENERATION,
+                    UNKNOWN_MEMBER_ID,
+                    STALE_MEMBER_EPOCH,
                     UNSUPPORTED_VERSION ->
                     new Problem(409, 409, "conflict", "Not in this state", detail, false);
             case REQUEST_TIMED_OUT ->

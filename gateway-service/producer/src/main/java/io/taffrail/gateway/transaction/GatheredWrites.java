@@ -1,6 +1,7 @@
 package io.taffrail.gateway.transaction;
 
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.link.Committer;
 import io.taffrail.gateway.link.TopicPartition;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,7 +15,7 @@ final class GatheredWrites {
 
     private final List<AtomicWrite> writes;
     private final Map<TopicPartition, PartitionRecords> partitions = new LinkedHashMap<>();
-    private final Map<String, Map<TopicPartition, Long>> nextOffsets = new LinkedHashMap<>();
+    private final Map<Committer, Map<TopicPartition, Long>> nextOffsets = new LinkedHashMap<>();
 
     /**
      * @param batchBytesMax what a topic takes in a batch
@@ -37,11 +38,11 @@ final class GatheredWrites {
                         .add(record.record(), write, i);
             }
             // Of two that commit for one partition, the later one counts.
-            writes.get(write)
-                    .nextOffsets()
+            AtomicWrite asked = writes.get(write);
+            asked.nextOffsets()
                     .forEach((group, offsets) ->
                             nextOffsets
-                                    .computeIfAbsent(group, _ -> new HashMap<>())
+                                    .computeIfAbsent(asked.committer(group), _ -> new HashMap<>())
                                     .putAll(offsets));
         }
         partitions.values().forEach(PartitionRecords::finish);
@@ -51,7 +52,7 @@ final class GatheredWrites {
         return partitions.values();
     }
 
-    Map<String, Map<TopicPartition, Long>> nextOffsets() {
+    Map<Committer, Map<TopicPartition, Long>> nextOffsets() {
         return nextOffsets;
     }
 

@@ -95,14 +95,14 @@ final class TransactionRun {
         }
         work.partitions().forEach(part -> send(part, 0));
         work.nextOffsets()
-                .forEach((group, offsets) ->
+                .forEach((committer, offsets) ->
                         ask(
                                 () ->
                                         ports.transactions()
-                                                .commitOffsets(id, producer, group, offsets),
+                                                .commitOffsets(id, producer, committer, offsets),
                                 patientUntilNs,
                                 _ -> onAnswered(),
-                                (why, _) -> onTrouble(new Trouble(why, null, group))));
+                                (why, _) -> onTrouble(new Trouble(why, null, committer))));
     }
 
     private void send(PartitionRecords part, int batch) {

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.transaction;
 
+import io.taffrail.gateway.link.Committer;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
@@ -11,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * Why a transaction was not committed.
  *
  * @param partition that could not be written to, or null
- * @param group whose offsets could not be committed, or null
+ * @param committer whose offsets could not be committed, or null
  */
-record Trouble(Rejected why, @Nullable TopicPartition partition, @Nullable String group) {
+record Trouble(Rejected why, @Nullable TopicPartition partition, @Nullable Committer committer) {
 
     /** What a refusal means for the transaction that it was said to. */
     enum Kind {
@@ -52,8 +53,10 @@ record Trouble(Rejected why, @Nullable TopicPartition partition, @Nullable Strin
     }
 
     boolean concerns(AtomicWrite write) {
-        return partition == null && group == null
-                || group != null && write.nextOffsets().containsKey(group)
+        return partition == null && committer == null
+                || committer != null
+                        && write.nextOffsets().containsKey(committer.group())
+                        && write.committer(committer.group()).equals(committer)
                 || !recordsOf(write).isEmpty();
     }
 

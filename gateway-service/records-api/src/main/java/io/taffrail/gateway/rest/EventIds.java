@@ -16,16 +16,13 @@ final class EventIds {
     private final String after;
     private final long ownNextOffset;
 
-    /**
-     * @param nextOffsets of all partitions that are read
-     */
-    EventIds(Map<TopicPartition, Long> nextOffsets, TopicPartition partition) {
-        Map<TopicPartition, Long> offsets = new HashMap<>(nextOffsets);
+    EventIds(ResumeToken position, TopicPartition partition) {
+        Map<TopicPartition, Long> offsets = new HashMap<>(position.nextOffsets());
         ownNextOffset = offsets.getOrDefault(partition, 0L);
         // No offset of the log is that large, so the number can be found in the text.
         String mark = Long.toString(Long.MAX_VALUE);
         offsets.put(partition, Long.MAX_VALUE);
-        String token = new ResumeToken(offsets).toString();
+        String token = position.at(offsets).toString();
         int at = token.indexOf(mark);
         before = "id: " + token.substring(0, at);
         after = token.substring(at + mark.length()) + "\n";

@@ -8,6 +8,7 @@ import io.taffrail.gateway.search.Findings;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.RecordEncoder;
+import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
@@ -29,16 +30,19 @@ final class FoundRecords implements Findings {
     private final Encoding encoding;
     private final KnownSchemas schemas;
     private final HeldBytes held;
+    private final ResumeToken from;
     private JsonBytes part = new JsonBytes(PART_BYTES_AT_REST);
     private @Nullable RecordEncoder encoder;
     private @Nullable EventIds ids;
     private boolean isReserved;
 
     /**
+     * @param from where the search begins
      * @param schemas that the records may have
      * @param held holds nothing yet; the caller closes it
      */
-    FoundRecords(Encoding encoding, KnownSchemas schemas, HeldBytes held) {
+    FoundRecords(ResumeToken from, Encoding encoding, KnownSchemas schemas, HeldBytes held) {
+        this.from = from;
         this.schemas = schemas;
         this.encoding = encoding;
         this.held = held;
@@ -47,7 +51,10 @@ final class FoundRecords implements Findings {
     @Override
     public void begin(TopicPartition partition, Map<TopicPartition, Long> positions) {
         encoder = new RecordEncoder(encoding, partition, schemas, part);
-        ids = encoding.framing() == Framing.EVENT ? new EventIds(positions, partition) : null;
+        ids =
+                encoding.framing() == Framing.EVENT
+                        ? new EventIds(from.at(positions), partition)
+                        : null;
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.stream.EncodedRecords;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.RecordSink;
+import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.Subscription;
 import io.taffrail.kernel.fault.Rejected;
 import java.io.IOException;
@@ -68,7 +69,7 @@ final class HttpStreamSink implements RecordSink {
             return to;
         }
         // Each event carries the whole position, since the browser remembers only the last id.
-        var ids = new EventIds(resume.resumeToken().nextOffsets(), chunk.partition());
+        var ids = new EventIds(resume.resumeToken(), chunk.partition());
         for (int i = from; i < to; i++) {
             long next = i + 1 < to ? chunk.offset(i + 1) : ids.ownNextOffset();
             byte[] id = ids.line(next);
@@ -124,10 +125,32 @@ final class HttpStreamSink implements RecordSink {
 
     @Override
     public void reset(TopicPartition partition, long fromOffset, long toOffset) throws IOException {
+        reset("out_of_range", partition, fromOffset, toOffset);
+    }
+
+    @Override
+    public void recreated(TopicPartition partition, long fromOffset, long toOffset)
+            throws IOException {
+        reset("topic_recreated", partition, fromOffset, toOffset);
+    }
+
+    /**
+     * Lets a client resume that is disconnected before its next record; sent with the next flush.
+     */
+    void position(ResumeToken position) {
+        if (isEvents) {
+            waiting.ascii("id: " + position + "\n\n");
+        }
+    }
+
+    private void reset(String reason, TopicPartition partition, long fromOffset, long toOffset)
+            throws IOException {
         notice(
                 "reset",
                 new JsonBytes(96)
-                        .ascii(",\"reason\":\"out_of_range\",\"topic\":")
+                        .ascii(",\"reason\":")
+                        .string(reason)
+                        .ascii(",\"topic\":")
                         .string(partition.topic())
                         .ascii(",\"partition\":")
                         .number(partition.partition())

@@ -55,13 +55,22 @@ final class Pages {
      * @param isolation what to show of transactions
      */
     record Query(
-            Map<TopicPartition, Long> positions,
+            ResumeToken from,
             Map<TopicPartition, Long> ends,
             int limit,
             int bytesMax,
             int waitMs,
             @Nullable RecordFilter filter,
-            Isolation isolation) {}
+            Isolation isolation) {
+        Map<TopicPartition, Long> positions() {
+            return from.nextOffsets();
+        }
+
+        /** Where the next page begins, with the ids of this one's topics. */
+        ResumeToken next(ResumeToken end) {
+            return from.at(end.nextOffsets());
+        }
+    }
 
     Pages(StatelessReader reader, RequestMemory memory) {
         this.reader = reader;
@@ -99,7 +108,7 @@ final class Pages {
                 orProblem(fill(reading, form, held, HELD_BYTES));
             }
             if (reading.isEnded()) {
-                sendWhole(call, form, held, reading.next());
+                sendWhole(call, form, held, query.next(reading.next()));
             } else {
                 sendLong(call, query, form, held, reading);
             }
@@ -151,7 +160,7 @@ final class Pages {
                     reader.of(query.isolation()).readUpTo(next, query.positions(), query.filter());
             held.cut(0);
         }
-        begin(call, form, next);
+        begin(call, form, query.next(next));
         OutputStream out = call.response().getOutputStream();
         out.write(ascii(form.begin()));
         boolean isFirst = true;
@@ -173,7 +182,7 @@ final class Pages {
             throw new IncompleteAnswer(failure.message());
         }
         // A page may end early; the next one then begins there.
-        out.write(end(form, reading.next()));
+        out.write(end(form, query.next(reading.next())));
     }
 
     /** Reads on without keeping the records. */

@@ -17,6 +17,7 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.Framing;
+import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.Shape;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.SubscribeOptions;
@@ -110,6 +111,14 @@ final class ReadEndpoint {
                         SubscribeOptions.BATCH_MAX_DEFAULT,
                         clock.nowMs());
         GroupOptions group = SubscribeQuery.group(call);
+        if (group != null && group.acknowledgesItself()) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "ack=manual is not possible on an HTTP stream, which cannot send acknowledgements:"
+                                    + " use /topics/"
+                                    + topics
+                                    + "/ws, or leave ack out"));
+        }
         // A member of a group gets its partitions later, but the topics must exist now.
         Reader reader =
                 group == null
@@ -155,8 +164,7 @@ final class ReadEndpoint {
     }
 
     private Pages.Query query(HttpCall call, String topics) {
-        Map<TopicPartition, Long> positions =
-                positions(call, topics, SubscribeQuery.partitions(call));
+        ResumeToken positions = positions(call, topics, SubscribeQuery.partitions(call));
         return new Pages.Query(
                 positions,
                 ends(call, positions),
@@ -176,14 +184,14 @@ final class ReadEndpoint {
     }
 
     /** Where the page stops if the query says so. */
-    private Map<TopicPartition, Long> ends(HttpCall call, Map<TopicPartition, Long> positions) {
+    private Map<TopicPartition, Long> ends(HttpCall call, ResumeToken positions) {
         return call.query("to") == null
                 ? Map.of()
                 : orProblem(
                         SubscribeQuery.to(call, clock.nowMs())
                                 .resolve(
                                         subscriptions,
-                                        List.copyOf(positions.keySet()),
+                                        List.copyOf(positions.nextOffsets().keySet()),
                                         SubscribeQuery.isolation(call)));
     }
 
@@ -213,19 +221,19 @@ final class ReadEndpoint {
     void partitionRecords(HttpCall call, String topic, int partition)
             throws IOException, InterruptedException {
         String offset = call.query("offset");
-        Map<TopicPartition, Long> positions;
+        ResumeToken positions;
         if (offset == null) {
             positions = positions(call, topic, List.of(partition));
         } else {
             var key = new TopicPartition(topic, partition);
             long at = call.longNumber("offset", 0, 0, Long.MAX_VALUE);
             requirePartition(call, topic, partition);
-            positions = Map.of(key, at);
+            positions = new ResumeToken(Map.of(key, at)).in(subscriptions.image());
         }
         proxyArray(call, positions, call.number("timeout", 1000, 0, WAIT_MS_MAX));
     }
 
-    private void proxyArray(HttpCall call, Map<TopicPartition, Long> positions, int waitMs)
+    private void proxyArray(HttpCall call, ResumeToken positions, int waitMs)
             throws IOException, InterruptedException {
         refuseOrder(call);
         SubscribeQuery.refuse(
@@ -254,15 +262,13 @@ final class ReadEndpoint {
         pages.send(call, query, new PageForm(mediaType, true, "]", true, elements));
     }
 
-    private Map<TopicPartition, Long> positions(
-            HttpCall call, String topics, List<Integer> partitions) {
+    private ResumeToken positions(HttpCall call, String topics, List<Integer> partitions) {
         StartPosition from = SubscribeQuery.from(call, "earliest", clock.nowMs());
         return orProblem(
-                subscriptions.positions(
-                        SubscribeQuery.right(call, topics),
-                        partitions,
-                        from,
-                        SubscribeQuery.isolation(call)));
+                subscriptions
+                        .partitions(SubscribeQuery.right(call, topics), partitions)
+                        .flatMap(found ->
+                                subscriptions.start(found, from, SubscribeQuery.isolation(call))));
     }
 
     /** Seconds with {@code wait=} or {@code Prefer: wait=}; {@code ms} may be added. */

@@ -3,7 +3,6 @@ package io.taffrail.gateway.rest;
 import io.taffrail.gateway.consume.GroupOptions;
 import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.consume.GroupSubscription;
-import io.taffrail.gateway.consume.GroupSubscription.Notices;
 import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.SubscribeOptions;
@@ -14,11 +13,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The records of a subscription as the body of an answer that stays open. It uses a thread only
- * while there are records to send; a member of a group always has one.
+ * while there are records to send.
  */
 final class RecordStream implements StreamConnection.Body {
 
@@ -33,7 +31,7 @@ final class RecordStream implements StreamConnection.Body {
     private final SubscribeOptions options;
     private final Reader reader;
     private final boolean isEvents;
-    private volatile @Nullable SubscriptionRunner runner;
+    private volatile Runnable stop = () -> {};
 
     /** The reader: a single one with known positions, or a member of a group. */
     sealed interface Reader {
@@ -71,17 +69,20 @@ final class RecordStream implements StreamConnection.Body {
         return switch (reader) {
             case Reader.Alone(Subscription subscription) -> {
                 SubscriptionRunner alone = subscriptions.runner(options, subscription, sink);
-                runner = alone;
+                stop = alone::stop;
                 CompletableFuture<Void> left = groups.streams().opened(alone::stop);
                 yield alone.start().whenComplete((_, _) -> left.complete(null));
             }
             case Reader.Member(GroupOptions group) -> {
                 GroupSubscription member =
-                        groups.open(options, group, Credit.unlimited(), sink, Notices.NONE);
-                runner = member.runner();
-                var ended = new CompletableFuture<Void>();
-                Thread.ofVirtual().name("member").start(() -> run(member, ended));
-                yield ended;
+                        groups.open(
+                                options,
+                                group,
+                                Credit.unlimited(),
+                                sink,
+                                (_, position) -> sink.position(position));
+                stop = member::stop;
+                yield member.start();
             }
         };
     }
@@ -94,23 +95,16 @@ final class RecordStream implements StreamConnection.Body {
                 : RECONNECT;
     }
 
-    private static void run(GroupSubscription member, CompletableFuture<Void> ended) {
-        try {
-            member.run();
-            ended.complete(null);
-        } catch (IOException e) {
-            ended.completeExceptionally(e);
-        } finally {
-            // A bug, which the thread's handler reports.
-            ended.completeExceptionally(new IllegalStateException("the member failed"));
-        }
-    }
-
     @Override
     public void stop() {
-        SubscriptionRunner running = runner;
-        if (running != null) {
-            running.stop();
+        stop.run();
+    }
+
+    /** A member that has gone would keep its partitions, and commit what it is sent. */
+    @Override
+    public void inputEnded() {
+        if (reader instanceof Reader.Member) {
+            stop();
         }
     }
 }

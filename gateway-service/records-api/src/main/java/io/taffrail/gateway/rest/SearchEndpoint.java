@@ -13,6 +13,7 @@ import io.taffrail.gateway.search.Searches;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.RecordFilter;
+import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.Subscriptions;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -129,9 +130,9 @@ final class SearchEndpoint {
         Isolation isolation = SubscribeQuery.isolation(call);
         Map<TopicPartition, Long> ends = new HashMap<>();
         tables.forEach((partition, table) -> ends.put(partition, table.endOffset()));
-        Map<TopicPartition, Long> positions =
+        ResumeToken positions =
                 ReadEndpoint.orProblem(
-                        subscriptions.positions(
+                        subscriptions.start(
                                 List.copyOf(tables.keySet()),
                                 SubscribeQuery.from(call, "earliest", services.clock().nowMs()),
                                 isolation));
@@ -173,9 +174,9 @@ final class SearchEndpoint {
                 ReadEndpoint.orProblem(
                         SubscribeQuery.to(call, nowMs)
                                 .resolve(subscriptions, partitions, isolation));
-        Map<TopicPartition, Long> positions =
+        ResumeToken positions =
                 ReadEndpoint.orProblem(
-                        subscriptions.positions(
+                        subscriptions.start(
                                 partitions,
                                 SubscribeQuery.from(call, "earliest", nowMs),
                                 isolation));

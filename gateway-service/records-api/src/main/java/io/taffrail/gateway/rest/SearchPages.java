@@ -42,7 +42,7 @@ final class SearchPages {
             throws IOException, InterruptedException {
         try (HeldBytes held = memory.hold();
                 Search search = searches.begin(plan)) {
-            var found = new FoundRecords(encoding, searches.schemas(), held);
+            var found = new FoundRecords(plan.from(), encoding, searches.schemas(), held);
             new Page(call, search, found).send();
         }
     }

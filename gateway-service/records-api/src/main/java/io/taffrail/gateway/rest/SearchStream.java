@@ -82,7 +82,8 @@ final class SearchStream implements StreamConnection.Body {
     private void run(OutputStream out) throws IOException, InterruptedException {
         try (HeldBytes held = services.memory().hold();
                 Search search = services.searches().begin(plan)) {
-            var found = new FoundRecords(encoding, services.searches().schemas(), held);
+            var found =
+                    new FoundRecords(plan.from(), encoding, services.searches().schemas(), held);
             if (isEvents) {
                 found.raw().raw(RecordStream.RECONNECT);
                 tell(found, search);

@@ -45,6 +45,9 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
         /** The client has gone. Any thread. */
         void stop();
 
+        /** The client has closed its side, and may or may not still read. Any thread. */
+        default void inputEnded() {}
+
         /**
          * Sends all of it on the calling thread.
          *
@@ -161,6 +164,10 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
             }
             return SocketState.UPGRADED;
         } catch (EOFException e) {
+            Plan prepared = plan;
+            if (prepared != null) {
+                prepared.body().inputEnded();
+            }
             return SocketState.SUSPENDED;
         } catch (IOException e) {
             return end();

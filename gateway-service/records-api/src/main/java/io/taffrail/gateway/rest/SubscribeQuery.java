@@ -101,14 +101,12 @@ public final class SubscribeQuery {
             lastEventId = call.query("last_event_id");
         }
         try {
-            boolean isCommitted =
-                    call.query("group") != null
-                            && call.query("from", otherwise).equals(GroupOptions.COMMITTED);
-            if (isCommitted) {
-                return new StartPosition.Latest();
-            }
             if (lastEventId != null && !lastEventId.isEmpty()) {
                 return StartPosition.parse("resume:" + lastEventId, nowMs);
+            }
+            if (call.query("group") != null
+                    && call.query("from", otherwise).equals(GroupOptions.COMMITTED)) {
+                return new StartPosition.Latest();
             }
             StartPosition from = StartPosition.parse(call.query("from", otherwise), nowMs);
             return call.query("group") == null ? from : GroupOptions.checked(from);

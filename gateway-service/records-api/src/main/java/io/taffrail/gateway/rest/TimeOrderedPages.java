@@ -91,8 +91,7 @@ final class TimeOrderedPages {
     /** Records that the filter skipped count as read, and markers do not. */
     private static boolean hasNothing(Pages.Query query, Selection selection) {
         return selection.order().length == 0
-                && (query.filter() == null
-                        || selection.next().equals(new ResumeToken(query.positions())));
+                && (query.filter() == null || selection.next().equals(query.from()));
     }
 
     /**
@@ -104,8 +103,7 @@ final class TimeOrderedPages {
     private record Selection(int[] order, long bytes, ResumeToken next) {}
 
     private Selection select(Pages.Query query) throws InterruptedException {
-        List<TopicPartition> partitions =
-                List.copyOf(new ResumeToken(query.positions()).nextOffsets().keySet());
+        List<TopicPartition> partitions = List.copyOf(query.from().nextOffsets().keySet());
         List<Upcoming> upcoming = new ArrayList<>();
         for (TopicPartition partition : partitions) {
             long position = query.positions().getOrDefault(partition, 0L);
@@ -142,7 +140,7 @@ final class TimeOrderedPages {
         return new Selection(
                 order(merge.chosen(), partitions.size()),
                 merge.chosenBytes(),
-                new ResumeToken(next));
+                query.from().at(next));
     }
 
     private static int[] order(List<Upcoming> chosen, int partitionCount) {

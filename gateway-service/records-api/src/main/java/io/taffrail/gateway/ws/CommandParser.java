@@ -206,7 +206,7 @@ final class CommandParser {
         if (group == null) {
             return position(members, "latest", nowMs);
         }
-        return members.text("from", "").equals(GroupOptions.COMMITTED)
+        return !members.has("resume") && members.text("from", "").equals(GroupOptions.COMMITTED)
                 ? new StartPosition.Latest()
                 : GroupOptions.checked(position(members, "latest", nowMs));
     }

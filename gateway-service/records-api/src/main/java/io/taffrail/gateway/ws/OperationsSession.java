@@ -12,6 +12,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.GroupCalls.Committed;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.Credit;
+import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.SubscribeOptions;
 import io.taffrail.gateway.stream.Subscription;
@@ -42,18 +43,10 @@ final class OperationsSession implements Session {
     private final Command.@Nullable Subscribe first;
     private final ConcurrentHashMap<String, Running> running = new ConcurrentHashMap<>();
     private final LagStreams lags;
+    private final SocketTransactions transactions = new SocketTransactions(running.values());
     private final SocketProducer producer;
     private final NoticeQueue notices;
     private final SubscriptionNumbers numbers = new SubscriptionNumbers();
-
-    /**
-     * @param group null for a subscription without a group
-     */
-    private record Running(
-            SubscriptionRunner runner,
-            SubscribeOptions options,
-            int number,
-            @Nullable GroupSubscription group) {}
 
     /**
      * @param caller whose socket it is
@@ -123,7 +116,7 @@ final class OperationsSession implements Session {
             case Command.Seek seek -> seek(seek);
             case Command.Unsubscribe unsubscribe -> unsubscribe(unsubscribe.id());
             case Command.Produce produce -> producer.produce(produce);
-            case Command.Transact transact -> producer.transact(transact);
+            case Command.Transact transact -> producer.transact(transact, transactions);
             case Command.WatchLag watch -> {
                 if (hasRoomFor(watch.id())) {
                     lags.start(watch.id(), watch.group());
@@ -225,6 +218,7 @@ final class OperationsSession implements Session {
                                 credit,
                                 sink(command, number, options),
                                 notices(command.id()));
+        transactions.joined(group.group());
         if (isAnswered) {
             send(
                     ServerFrames.joining(
@@ -239,7 +233,7 @@ final class OperationsSession implements Session {
     private GroupSubscription.Notices notices(String id) {
         return new GroupSubscription.Notices() {
             @Override
-            public void assigned(Set<TopicPartition> partitions) {
+            public void assigned(Set<TopicPartition> partitions, ResumeToken position) {
                 send(ServerFrames.partitions("assigned", id, partitions));
             }
 
@@ -300,24 +294,10 @@ final class OperationsSession implements Session {
     private void start(String id, Running entry) {
         running.put(id, entry);
         GroupSubscription group = entry.group();
-        if (group == null) {
-            entry.runner().start().whenComplete((_, failure) -> ended(id, entry, failure != null));
-        } else {
-            Thread.ofVirtual().name("member").start(() -> run(id, entry, group));
-        }
+        (group == null ? entry.runner().start() : group.start())
+                .whenComplete((_, failure) -> ended(id, entry, failure != null));
         if (socket.isClosed()) {
-            entry.runner().stop();
-        }
-    }
-
-    private void run(String id, Running entry, GroupSubscription group) {
-        boolean isGone = false;
-        try {
-            group.run();
-        } catch (IOException e) {
-            isGone = true;
-        } finally {
-            ended(id, entry, isGone);
+            entry.stop();
         }
     }
 
@@ -340,20 +320,9 @@ final class OperationsSession implements Session {
             send(unknown(command.id()));
             return;
         }
-        SubscribeOptions options = subscription.options();
-        var answer =
-                services.subscriptions()
-                        .positions(
-                                options.right(),
-                                options.partitions(),
-                                command.from(),
-                                options.isolation());
-        switch (answer) {
-            case Answer.Given<Map<TopicPartition, Long>> given ->
-                    subscription.runner().tell(s -> s.seek(given.value()));
-            case Answer.Refused<Map<TopicPartition, Long>> refused ->
-                    send(ServerFrames.error(command.id(), refused.rejected()));
-        }
+        subscription
+                .seek(command.from(), services.subscriptions())
+                .accept(_ -> {}, why -> send(ServerFrames.error(command.id(), why)));
     }
 
     private void tell(String id, Consumer<Subscription> change) {
@@ -374,7 +343,7 @@ final class OperationsSession implements Session {
         if (subscription == null) {
             send(unknown(id));
         } else {
-            subscription.runner().stop();
+            subscription.stop();
             send(ServerFrames.done("unsubscribed", id));
         }
     }
@@ -382,7 +351,7 @@ final class OperationsSession implements Session {
     @Override
     public void closed() {
         lags.stopAll();
-        running.values().forEach(subscription -> subscription.runner().stop());
+        running.values().forEach(Running::stop);
         producer.stop();
     }
 

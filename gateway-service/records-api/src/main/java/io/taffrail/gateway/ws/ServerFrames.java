@@ -95,8 +95,8 @@ final class ServerFrames {
         return out.ascii(",\"count\":").number(count).raw((byte) '}');
     }
 
-    static JsonBytes reset(String id, TopicPartition partition, long from, long to) {
-        JsonBytes out = begin("reset", id).ascii(",\"reason\":\"out_of_range\"");
+    static JsonBytes reset(String id, String reason, TopicPartition partition, long from, long to) {
+        JsonBytes out = begin("reset", id).ascii(",\"reason\":").string(reason);
         place(out, partition);
         return out.ascii(",\"from\":").number(from).ascii(",\"to\":").number(to).raw((byte) '}');
     }

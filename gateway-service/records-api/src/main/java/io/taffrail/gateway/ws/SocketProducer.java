@@ -50,7 +50,7 @@ final class SocketProducer {
         }
     }
 
-    void transact(Command.Transact command) {
+    void transact(Command.Transact command, SocketTransactions members) {
         Rejected overQuota = caller.overQuota(QuotaKey.PRODUCER_BYTE_RATE);
         Answer<AtomicWrite> admitted =
                 overQuota == null
@@ -63,8 +63,7 @@ final class SocketProducer {
                 caller.uses(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
                 replies()
                         .add(
-                                services.transactions()
-                                        .write(write)
+                                members.write(write, services.transactions()::write)
                                         .thenApply(answer ->
                                                 switch (answer) {
                                                     case Answer.Given<Places>(Places places) ->

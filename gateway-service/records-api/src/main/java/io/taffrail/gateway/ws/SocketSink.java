@@ -124,7 +124,13 @@ final class SocketSink implements RecordSink {
 
     @Override
     public void reset(TopicPartition partition, long fromOffset, long toOffset) throws IOException {
-        socket.send(ServerFrames.reset(id, partition, fromOffset, toOffset));
+        socket.send(ServerFrames.reset(id, "out_of_range", partition, fromOffset, toOffset));
+    }
+
+    @Override
+    public void recreated(TopicPartition partition, long fromOffset, long toOffset)
+            throws IOException {
+        socket.send(ServerFrames.reset(id, "topic_recreated", partition, fromOffset, toOffset));
     }
 
     @Override

@@ -98,7 +98,7 @@ public final class GroupOffsetsController {
             throw Cluster.invalid("to is missing: say where the group is to go on");
         }
         try {
-            return ResetTarget.parse(to, resets.nowMs());
+            return ResetTarget.parse(to, resets.nowMs()).in(cluster.image());
         } catch (IllegalArgumentException e) {
             throw Cluster.invalid(String.valueOf(e.getMessage()));
         }

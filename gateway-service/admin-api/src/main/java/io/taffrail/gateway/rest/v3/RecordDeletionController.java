@@ -101,7 +101,7 @@ public final class RecordDeletionController {
                     "before is missing: say which record is the first to stay, or latest for none");
         }
         try {
-            return PurgeRule.parse(before, groups.nowMs());
+            return PurgeRule.parse(before, groups.nowMs()).in(cluster.image());
         } catch (IllegalArgumentException e) {
             throw Cluster.invalid(String.valueOf(e.getMessage()));
         }

@@ -1,6 +1,7 @@
 package io.taffrail.gateway.link.api;
 
 import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.Committer;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
@@ -15,8 +16,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -76,6 +79,7 @@ final class WireGroups implements GroupCalls {
 
     private Answer<Beat> beat(ConsumerGroupHeartbeatResponseData response) {
         Set<TopicPartition> assigned = null;
+        Map<String, UUID> topicIds = new HashMap<>();
         if (response.assignment() != null) {
             assigned = new HashSet<>();
             MetadataImage image = requests.image();
@@ -89,13 +93,18 @@ final class WireGroups implements GroupCalls {
                                     Rejection.UNKNOWN_TOPIC_ID,
                                     "topic id " + topic.topicId() + " is not known here yet"));
                 }
+                topicIds.put(known.name(), known.id());
                 for (int partition : topic.partitions()) {
                     assigned.add(new TopicPartition(known.name(), partition));
                 }
             }
         }
         return Answer.of(
-                new Beat(response.memberEpoch(), response.heartbeatIntervalMs(), assigned));
+                new Beat(
+                        response.memberEpoch(),
+                        response.heartbeatIntervalMs(),
+                        assigned,
+                        topicIds));
     }
 
     private List<TopicPartitions> byTopicId(Set<TopicPartition> owned) {
@@ -121,11 +130,21 @@ final class WireGroups implements GroupCalls {
             int memberEpoch,
             Map<TopicPartition, Long> nextOffsets,
             Map<TopicPartition, String> notes) {
+        return commit(new Committer(group, memberId, memberEpoch), nextOffsets, notes, Map.of());
+    }
+
+    @Override
+    public CompletableFuture<Answer<Committed>> commit(
+            Committer by,
+            Map<TopicPartition, Long> nextOffsets,
+            Map<TopicPartition, String> notes,
+            Map<String, UUID> topicIds) {
+        String group = by.group();
         var request =
                 new OffsetCommitRequestData()
                         .setGroupId(group)
-                        .setMemberId(memberId)
-                        .setGenerationIdOrMemberEpoch(memberEpoch);
+                        .setMemberId(by.memberId())
+                        .setGenerationIdOrMemberEpoch(by.memberEpoch());
         Map<String, OffsetCommitRequestTopic> topics = new TreeMap<>();
         MetadataImage image = requests.image();
         nextOffsets.forEach((partition, offset) ->
@@ -136,6 +155,8 @@ final class WireGroups implements GroupCalls {
                                         .setPartitionIndex(partition.partition())
                                         .setCommittedOffset(offset)
                                         .setCommittedMetadata(notes.get(partition))));
+        topicIds.forEach(
+                (name, id) -> Objects.requireNonNull(topics.get(name)).setTopicId(Ids.wire(id)));
         request.setTopics(new ArrayList<>(topics.values()));
         return ask(
                 group,
@@ -193,17 +214,27 @@ final class WireGroups implements GroupCalls {
                     var answered = response.groups().getFirst();
                     return Refusals.isError(answered.errorCode())
                             ? Refusals.of(answered.errorCode(), null, "offsets of group " + group)
-                            : Answer.of(positions(answered, image));
+                            : positions(answered, image);
                 });
     }
 
-    private static Map<TopicPartition, Position> positions(
+    /** An error, such as an offset that an open transaction holds, does not mean "no offset". */
+    private static Answer<Map<TopicPartition, Position>> positions(
             OffsetFetchResponseData.OffsetFetchResponseGroup group, MetadataImage image) {
         Map<TopicPartition, Position> positions = new HashMap<>();
         for (var topic : group.topics()) {
             TopicImage known = image.topic(Ids.java(topic.topicId()));
             String name = known == null ? topic.name() : known.name();
             for (var partition : topic.partitions()) {
+                if (Refusals.isError(partition.errorCode())) {
+                    return Refusals.of(
+                            partition.errorCode(),
+                            null,
+                            "the offset of group "
+                                    + group.groupId()
+                                    + " for "
+                                    + new TopicPartition(name, partition.partitionIndex()));
+                }
                 if (partition.committedOffset() >= 0) {
                     String note = partition.metadata();
                     positions.put(
@@ -212,7 +243,7 @@ final class WireGroups implements GroupCalls {
                 }
             }
         }
-        return positions;
+        return Answer.of(positions);
     }
 
     private <R extends ApiMessage, T> CompletableFuture<Answer<T>> ask(

@@ -4,6 +4,7 @@ import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.link.Committer;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.PartitionWriter.Produced;
 import io.taffrail.gateway.link.TopicPartition;
@@ -160,6 +161,16 @@ final class WireTransactions implements Transactions {
             ProducerIdentity producer,
             String group,
             Map<TopicPartition, Long> nextOffsets) {
+        return commitOffsets(transactionalId, producer, Committer.outside(group), nextOffsets);
+    }
+
+    @Override
+    public CompletableFuture<Answer<GroupCalls.Committed>> commitOffsets(
+            String transactionalId,
+            ProducerIdentity producer,
+            Committer by,
+            Map<TopicPartition, Long> nextOffsets) {
+        String group = by.group();
         createIfAbsent(OFFSETS);
         Map<String, TxnOffsetCommitRequestTopic> topics = new TreeMap<>();
         nextOffsets.forEach((partition, offset) ->
@@ -176,6 +187,8 @@ final class WireTransactions implements Transactions {
                 new TxnOffsetCommitRequestData()
                         .setTransactionalId(transactionalId)
                         .setGroupId(group)
+                        .setMemberId(by.memberId())
+                        .setGenerationId(by.memberEpoch())
                         .setProducerId(producer.id())
                         .setProducerEpoch(producer.epoch())
                         .setTopics(new ArrayList<>(topics.values()));

@@ -60,6 +60,12 @@ public interface Membership {
         return false;
     }
 
+    /** Whether the member has partitions of a deleted topic, and does not have this one. */
+    default boolean mayMeanDeletedTopic(
+            String memberId, UUID topicId, int partition, MetadataImage image) {
+        return false;
+    }
+
     /** As for a commit; {@code memberId} is null where the client did not say it. */
     @Nullable Rejected judgeFetch(@Nullable String memberId, int memberEpoch);
 

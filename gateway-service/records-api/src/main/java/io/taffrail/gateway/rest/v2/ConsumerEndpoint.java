@@ -118,7 +118,13 @@ final class ConsumerEndpoint {
             response.setContentLengthLong(batch.sizeBytes());
             response.setHeader("Cache-Control", "no-store");
             response.setHeader(BATCH_HEADER, Long.toString(batch.number()));
-            batch.writeTo(response.getOutputStream());
+            try {
+                batch.writeTo(response.getOutputStream());
+                response.flushBuffer();
+            } catch (IOException e) {
+                consumer.unsent(batch);
+                throw e;
+            }
         }
     }
 

@@ -45,6 +45,7 @@ public final class ConsumerGroup implements Membership {
     private final RecentRebalances recentRebalances = new RecentRebalances();
     private int epoch = EPOCH_BEFORE_FIRST;
     private int targetEpoch = EPOCH_BEFORE_FIRST;
+    private long targetTimeMs;
     private long topicsHash;
     private @Nullable MetadataImage checkedImage;
     private long regexesCheckedAt = -1;
@@ -85,6 +86,12 @@ public final class ConsumerGroup implements Membership {
     @Override
     public int memberCount() {
         return members.size();
+    }
+
+    /** The last member's departure is written as the time of the target. */
+    @Override
+    public long emptySinceMs() {
+        return targetTimeMs > 0 ? targetTimeMs : Membership.super.emptySinceMs();
     }
 
     /** The target is computed once for each epoch. */
@@ -130,6 +137,15 @@ public final class ConsumerGroup implements Membership {
     @Override
     public boolean hasHeldSince(String memberId, int memberEpoch, UUID topicId, int partition) {
         return CommitRules.hasHeldSince(this, memberId, memberEpoch, topicId, partition);
+    }
+
+    @Override
+    public boolean mayMeanDeletedTopic(
+            String memberId, UUID topicId, int partition, MetadataImage image) {
+        ConsumerMember member = members.get(memberId);
+        PartitionSet held = member == null ? PartitionSet.EMPTY : member.assignment().held();
+        return !held.contains(topicId, partition)
+                && held.topics().stream().anyMatch(id -> image.topic(id) == null);
     }
 
     @Override
@@ -275,7 +291,8 @@ public final class ConsumerGroup implements Membership {
         topicsHash = newTopicsHash;
     }
 
-    void replayTargetEpoch(int newEpoch) {
+    void replayTargetEpoch(int newEpoch, long timeMs) {
+        targetTimeMs = timeMs;
         targetEpoch = newEpoch;
     }
 

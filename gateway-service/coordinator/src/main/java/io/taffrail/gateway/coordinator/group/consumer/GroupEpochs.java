@@ -78,6 +78,12 @@ final class GroupEpochs {
     /** After a member is gone. */
     static void rise(ConsumerGroup group, Turn<GroupEntry> turn) {
         rise(group, TopicsHash.of(group.groupSubscriptions(), turn.image()), turn);
+        if (!group.hasMembers()) {
+            // The retention of the group's offsets counts from now.
+            turn.write(
+                    new TargetEpoch(
+                            group.id(), new TargetEpoch.Value(group.targetEpoch(), turn.nowMs())));
+        }
     }
 
     private static void rise(ConsumerGroup group, long topicsHash, Turn<GroupEntry> turn) {

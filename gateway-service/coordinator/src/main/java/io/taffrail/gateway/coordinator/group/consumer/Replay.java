@@ -47,10 +47,10 @@ final class Replay {
             case TargetEpoch e -> {
                 ConsumerGroup group = at(e.groupId(), e.value());
                 if (group != null) {
+                    TargetEpoch.Value value = e.value();
                     group.replayTargetEpoch(
-                            e.value() == null
-                                    ? ConsumerGroup.EPOCH_BEFORE_FIRST
-                                    : e.value().epoch());
+                            value == null ? ConsumerGroup.EPOCH_BEFORE_FIRST : value.epoch(),
+                            value == null ? 0 : value.timestampMs());
                 }
             }
             case MemberTarget e -> {

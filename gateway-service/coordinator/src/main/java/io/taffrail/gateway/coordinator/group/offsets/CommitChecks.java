@@ -9,6 +9,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -62,6 +63,27 @@ final class CommitChecks {
                         commit.generation(),
                         topicId,
                         offset.partition().partition());
+    }
+
+    /** TxnOffsetCommit has no topic ids, so the offset may be of an earlier topic of that name. */
+    @Nullable Rejected judgeTopics(Commit commit, MetadataImage image) {
+        Group group = groups.find(commit.groupId());
+        Membership membership = group == null ? null : group.membership();
+        for (Offset offset : commit.offsets()) {
+            UUID topicId = offset.topicId();
+            if (membership != null
+                    && topicId != null
+                    && membership.mayMeanDeletedTopic(
+                            commit.memberId(), topicId, offset.partition().partition(), image)) {
+                return new Rejected(
+                        Rejection.ILLEGAL_GENERATION,
+                        offset.partition()
+                                + " is not assigned to member "
+                                + commit.memberId()
+                                + ", which still has a deleted topic: wait for its next assignment");
+            }
+        }
+        return null;
     }
 
     @Nullable Rejected judgeMetadata(Offset offset) {

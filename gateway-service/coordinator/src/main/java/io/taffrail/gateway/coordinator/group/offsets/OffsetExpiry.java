@@ -9,7 +9,9 @@ import io.taffrail.gateway.coordinator.group.Groups;
 import io.taffrail.gateway.coordinator.group.Membership;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ public final class OffsetExpiry {
     }
 
     public void onLoaded(Turn<GroupEntry> turn) {
+        groups.all().forEach(group -> removeOfEarlierTopics(group, _ -> true, turn));
         turn.schedule(CHECK, settings.get().offsetsCheckIntervalMs());
     }
 
@@ -97,6 +100,22 @@ public final class OffsetExpiry {
         for (Group group : groups.all()) {
             GroupOffsets.partitions(group, topic -> isGone(topic, before, after))
                     .forEach(p -> turn.write(new OffsetCommitted(group.id(), p, null)));
+            removeOfEarlierTopics(group, topic -> before.topic(topic) == null, turn);
+        }
+    }
+
+    /** A topic may have been deleted while no coordinator had loaded the group. */
+    private static void removeOfEarlierTopics(
+            Group group, Predicate<String> topics, Turn<GroupEntry> turn) {
+        for (TopicPartition partition : GroupOffsets.partitions(group, topics)) {
+            CommittedOffset offset = group.offsets().get(partition.topic(), partition.partition());
+            TopicImage now = turn.image().topic(partition.topic());
+            if (offset != null
+                    && now != null
+                    && offset.topicId() != null
+                    && !now.id().equals(offset.topicId())) {
+                turn.write(new OffsetCommitted(group.id(), partition, null));
+            }
         }
     }
 

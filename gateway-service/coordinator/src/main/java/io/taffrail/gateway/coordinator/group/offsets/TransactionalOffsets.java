@@ -14,10 +14,12 @@ import io.taffrail.gateway.coordinator.group.offsets.OpenOffsets.Place;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +70,11 @@ final class TransactionalOffsets {
             turn.refuse(reply, refusal);
             return;
         }
+        Rejected recreated = checks.judgeTopics(request.commit(), turn.image());
+        if (recreated != null) {
+            turn.refuse(reply, recreated);
+            return;
+        }
         List<@Nullable Rejected> results = new ArrayList<>();
         for (Offset offset : request.commit().offsets()) {
             Rejected objection = checks.judgeMetadata(offset);
@@ -107,7 +114,9 @@ final class TransactionalOffsets {
     }
 
     private void commit(Place place, long producerId, OpenOffset offset, Turn<GroupEntry> turn) {
-        if (turn.image().topic(place.partition().topic()) != null) {
+        TopicImage topic = turn.image().topic(place.partition().topic());
+        UUID readFrom = offset.offset().topicId();
+        if (topic != null && (readFrom == null || readFrom.equals(topic.id()))) {
             turn.write(new OffsetCommitted(place.groupId(), place.partition(), offset.offset()));
             List<Long> inOrder = open.producersOf(place);
             inOrder.subList(0, inOrder.indexOf(producerId))

@@ -35,6 +35,19 @@ class LoadingTest {
     }
 
     @Test
+    void aGroupKnowsSinceWhenItIsEmpty() {
+        Client member = stage.client("m1").join("a");
+        long joinedMs = stage.group().emptySinceMs();
+        stage.shard.advance(30_000);
+        member.leave();
+        stage.shard.advance(9_000);
+
+        stage.shard.reload();
+
+        assertThat(stage.group().emptySinceMs()).isEqualTo(joinedMs + 30_000);
+    }
+
+    @Test
     void membersHaveAWholeSessionAgainAfterALoad() {
         Client member = stage.client("m1").join("a");
         stage.shard.advance(44_000);

@@ -1,0 +1,254 @@
+package io.taffrail.simulation.gateway;
+
+import io.taffrail.broker.partition.PartitionView;
+import io.taffrail.gateway.consume.GroupServices;
+import io.taffrail.gateway.consume.OpenStreams;
+import io.taffrail.gateway.link.GroupCalls;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.stream.FeedLimits;
+import io.taffrail.gateway.stream.ResumeToken;
+import io.taffrail.gateway.stream.SharedFetches;
+import io.taffrail.gateway.stream.StartPosition;
+import io.taffrail.gateway.stream.Subscriptions;
+import io.taffrail.gateway.transaction.AtomicWrite;
+import io.taffrail.kernel.metadata.CoordinatedTopics;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.simulation.cluster.SimClock;
+import io.taffrail.simulation.cluster.SimLoop;
+import io.taffrail.simulation.cluster.Violation;
+import io.taffrail.simulation.gateway.WriteLedger.Place;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Sockets, event streams and REST consumers read a topic through the gateway's own code, from one
+ * seed, while anything fails and the topic is recreated. No record is skipped, no commit passes an
+ * unconsumed record or moves back, no two members read a partition, and every partition is read to
+ * its end.
+ */
+public final class MemberSimulation {
+    static final String TOPIC = "orders";
+    static final String RESULTS = "results";
+    static final String GROUP = "g";
+
+    private static final long MS = SimDeployment.MS;
+
+    final SimDeployment cluster;
+    final SimThreads threads;
+    final ReadLedger ledger;
+    final Mode mode;
+    final boolean seeks;
+
+    private final Random random;
+    private final int partitions;
+    private final boolean isFromEarliest;
+    private final CompletableFuture<Void> calm = new CompletableFuture<>();
+    private boolean isWriting = true;
+
+    /** How the clients of a run consume. */
+    public enum Mode {
+        /** Sockets that acknowledge, beside REST consumers. */
+        MANUAL,
+        /** Sockets and event streams whose records are committed when they are written. */
+        AUTOMATIC,
+        /** One event stream in a group, which returns with its last id. */
+        RESUMING,
+        /** Sockets that copy each record in a transaction, which must happen once. */
+        TRANSACTIONAL,
+        /** One event stream without a group, which returns with its last id. */
+        WITHOUT_GROUP;
+
+        public static Mode of(long seed) {
+            return List.of(MANUAL, AUTOMATIC, RESUMING, MANUAL, TRANSACTIONAL, WITHOUT_GROUP)
+                    .get(Math.floorMod(seed, 6));
+        }
+    }
+
+    public MemberSimulation(long seed) {
+        random = new Random(new Random(seed).nextLong());
+        mode = Mode.of(seed);
+        partitions = 1 + random.nextInt(3);
+        isFromEarliest = random.nextBoolean();
+        seeks = mode == Mode.MANUAL && random.nextInt(3) == 0;
+        cluster = new SimDeployment(random);
+        threads = new SimThreads(cluster.scheduler);
+        ledger = new ReadLedger(cluster.scheduler, seeks || mode == Mode.RESUMING);
+    }
+
+    /**
+     * @return how many records had to be consumed
+     */
+    public int run() {
+        try (threads) {
+            cluster.start();
+            cluster.createTopic(CoordinatedTopics.CONSUMER_OFFSETS, 1);
+            cluster.createTopic(TOPIC, partitions);
+            cluster.createTopic(RESULTS, 1);
+            write();
+            startClients();
+            long durationMs = 3_000 + random.nextInt(9_000);
+            long endNs = cluster.scheduler.nowNs() + durationMs * MS;
+            cluster.strikeUntil(endNs, 300 + random.nextInt(5_000));
+            if (random.nextInt(3) == 0) {
+                cluster.runFor(random.nextLong(durationMs / 2));
+                cluster.deleteTopic(topicId());
+                cluster.createTopic(TOPIC, partitions);
+            }
+            cluster.healAfter(endNs);
+            calm.complete(null);
+            cluster.runFor(1_000);
+            isWriting = false;
+            return check();
+        }
+    }
+
+    private void startClients() {
+        int count = mode == Mode.RESUMING || mode == Mode.WITHOUT_GROUP ? 1 : 1 + random.nextInt(3);
+        for (int i = 0; i < count; i++) {
+            var _ =
+                    mode == Mode.MANUAL && random.nextBoolean()
+                            ? new SimPullClient(this, new Random(random.nextLong()))
+                            : new SimStreamClient(this, new Random(random.nextLong()));
+        }
+    }
+
+    /** Transactions leave markers between the records. */
+    private void write() {
+        if (!isWriting) {
+            return;
+        }
+        SimGateway gateway = cluster.anyGateway();
+        NewRecord record = record(ledger.newValue(), random.nextInt(partitions));
+        boolean isTransaction = random.nextInt(6) == 0;
+        gateway.process.run(() -> {
+            var _ =
+                    isTransaction
+                            ? gateway.transactions.write(AtomicWrite.of(TOPIC, List.of(record)))
+                            : gateway.post(TOPIC, record);
+        });
+        cluster.scheduler.after((1 + random.nextInt(100)) * MS, this::write);
+    }
+
+    NewRecord record(long value, int partition) {
+        byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(value).array();
+        return new NewRecord(
+                null, bytes, List.of(), partition, new SimClock(cluster.scheduler).nowMs());
+    }
+
+    private int check() {
+        String[] lacking = {""};
+        long[] nextNs = {0};
+        cluster.await(
+                () -> lacking[0],
+                () -> {
+                    if (cluster.scheduler.nowNs() < nextNs[0]) {
+                        return false;
+                    }
+                    nextNs[0] = cluster.scheduler.nowNs() + 500 * MS;
+                    lacking[0] = lacking();
+                    return lacking[0].isEmpty();
+                });
+        Map<Place, Long> required = required();
+        ledger.check(topicId(), required, mode == Mode.MANUAL || mode == Mode.AUTOMATIC);
+        List<Long> copies = List.copyOf(log(RESULTS, 1).values());
+        if (Set.copyOf(copies).size() < copies.size()) {
+            throw new Violation("a record was copied twice: %s", copies.stream().sorted().toList());
+        }
+        return required.size();
+    }
+
+    /** What has not happened yet, or nothing. */
+    private String lacking() {
+        for (int p = 0; p < partitions; p++) {
+            PartitionView view = cluster.leader(TOPIC, p);
+            if (view == null
+                    || view.lastStableOffset() < view.log().endOffset()
+                    || cluster.leader(RESULTS, 0) == null) {
+                return "partition " + p + " to settle";
+            }
+            boolean commits = mode != Mode.WITHOUT_GROUP && mode != Mode.TRANSACTIONAL;
+            if (commits && ledger.committed(topicId(), p) != view.log().endOffset()) {
+                return "partition %d to be committed at %d, not %d"
+                        .formatted(p, view.log().endOffset(), ledger.committed(topicId(), p));
+            }
+        }
+        Collection<Long> values = required().values();
+        if (mode == Mode.TRANSACTIONAL
+                && !Set.copyOf(log(RESULTS, 1).values()).containsAll(values)) {
+            Map<Place, Long> missing = required();
+            missing.values().removeAll(Set.copyOf(log(RESULTS, 1).values()));
+            return "copies of " + missing;
+        }
+        return ledger.hasConsumed(values) ? "" : "every record to be consumed";
+    }
+
+    private Map<Place, Long> required() {
+        return ledger.required(topicId(), log(TOPIC, partitions), isFromEarliest);
+    }
+
+    private Map<Place, Long> log(String topic, int count) {
+        Map<Place, Long> records = new HashMap<>();
+        for (int p = 0; p < count; p++) {
+            records.putAll(
+                    CommittedLog.of(p, Objects.requireNonNull(cluster.leader(topic, p)).log()));
+        }
+        return records;
+    }
+
+    private UUID topicId() {
+        return Objects.requireNonNull(cluster.world.controllers().image().topic(TOPIC)).id();
+    }
+
+    StartPosition from() {
+        return isFromEarliest ? new StartPosition.Earliest() : new StartPosition.Latest();
+    }
+
+    /** A client has been told that it reads the partition from there. */
+    void started(TopicPartition partition, ResumeToken position) {
+        TopicImage topic = cluster.world.controllers().image().topic(TOPIC);
+        if (topic != null && position.isOf(TOPIC, topic.id())) {
+            ledger.started(topic.id(), partition.partition());
+        }
+    }
+
+    /** Whether a client misbehaves now; none does after the faults have ended. */
+    boolean happens(Random dice, double probability) {
+        return !isCalm() && dice.nextDouble() < probability;
+    }
+
+    boolean isCalm() {
+        return calm.isDone();
+    }
+
+    void whenCalm(Runnable task) {
+        calm.thenRun(task);
+    }
+
+    /**
+     * Each connection has fetches of its own, since shared ones wake their readers in no fixed
+     * order.
+     */
+    GroupServices services(SimGateway gateway, GroupCalls calls) {
+        var clock = new SimClock(cluster.scheduler);
+        var fetches =
+                new SharedFetches(
+                        new SimBlockingReader(gateway, threads), new FeedLimits(500, 100, 500));
+        var ids = new Random(random.nextLong());
+        return new GroupServices(
+                calls,
+                new Subscriptions(gateway, fetches, clock),
+                new OpenStreams(),
+                new SimLoop(gateway.process, 10_000),
+                clock,
+                () -> new UUID(ids.nextLong(), ids.nextLong()));
+    }
+}

@@ -1,0 +1,130 @@
+package io.taffrail.simulation.gateway;
+
+import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
+import io.taffrail.simulation.cluster.SimScheduler;
+import io.taffrail.simulation.cluster.Violation;
+import io.taffrail.simulation.gateway.WriteLedger.Place;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * What the members of a group were given and have committed. Every record has a value of its own.
+ */
+final class ReadLedger {
+    private final SimScheduler scheduler;
+    private final boolean mayMoveBack;
+    private final Map<Long, Long> consumedNs = new HashMap<>();
+    private final Map<Log, List<Commit>> commits = new HashMap<>();
+    private final Map<Log, Long> firstRequired = new HashMap<>();
+    private final Map<Integer, Set<SimSocket>> owners = new HashMap<>();
+    private final Map<Integer, Set<SimSocket>> replaced = new HashMap<>();
+    private long nextValue;
+
+    private record Log(UUID topicId, int partition) {}
+
+    private record Commit(long offset, long sentNs) {}
+
+    /**
+     * @param mayMoveBack whether members seek or resume
+     */
+    ReadLedger(SimScheduler scheduler, boolean mayMoveBack) {
+        this.scheduler = scheduler;
+        this.mayMoveBack = mayMoveBack;
+    }
+
+    long newValue() {
+        return nextValue++;
+    }
+
+    /** A commit may pass this record from now on. */
+    void consumed(long value) {
+        consumedNs.putIfAbsent(value, scheduler.nowNs());
+    }
+
+    /** The group must receive every record of the partition that is written from now on. */
+    void started(UUID topicId, int partition) {
+        firstRequired.putIfAbsent(new Log(topicId, partition), nextValue);
+    }
+
+    void committed(Offset offset, long sentNs) {
+        var log = new Log(Objects.requireNonNull(offset.topicId()), offset.partition().partition());
+        List<Commit> earlier = commits.computeIfAbsent(log, _ -> new ArrayList<>());
+        if (!mayMoveBack && !earlier.isEmpty() && earlier.getLast().offset() > offset.offset()) {
+            scheduler.fail(
+                    new Violation(
+                            "the offset of %s moved back from %d to %d",
+                            offset.partition(), earlier.getLast().offset(), offset.offset()));
+        }
+        earlier.add(new Commit(offset.offset(), sentNs));
+    }
+
+    /** The last offset that was committed outside a transaction, or 0. */
+    long committed(UUID topicId, int partition) {
+        List<Commit> all = commits.get(new Log(topicId, partition));
+        return all == null ? 0 : all.getLast().offset();
+    }
+
+    void assigned(SimSocket member, int partition) {
+        of(owners, partition).add(member);
+        of(replaced, partition).remove(member);
+    }
+
+    /** A member that has kept its session must stop before the next one begins. */
+    void handed(SimSocket member, int partition) {
+        if (of(replaced, partition).contains(member)) {
+            scheduler.fail(new Violation("two members read partition %d", partition));
+        }
+        if (member.hasKeptSession()) {
+            of(owners, partition).stream()
+                    .filter(other -> other != member && other.hasKeptSession())
+                    .forEach(of(replaced, partition)::add);
+            of(owners, partition).removeIf(other -> other != member);
+        }
+    }
+
+    private static Set<SimSocket> of(Map<Integer, Set<SimSocket>> members, int partition) {
+        return members.computeIfAbsent(partition, _ -> new LinkedHashSet<>());
+    }
+
+    /** The records of a log that the group must receive. */
+    Map<Place, Long> required(UUID topicId, Map<Place, Long> log, boolean isFromEarliest) {
+        Map<Place, Long> required = new HashMap<>(log);
+        required.entrySet()
+                .removeIf(record ->
+                        !isFromEarliest
+                                && record.getValue()
+                                        < firstRequired.getOrDefault(
+                                                new Log(topicId, record.getKey().partition()),
+                                                Long.MAX_VALUE));
+        return required;
+    }
+
+    /** Every record was consumed, and before any commit passed it. */
+    void check(UUID topicId, Map<Place, Long> required, boolean checksCommits) {
+        required.forEach((place, value) -> {
+            Long atNs = consumedNs.get(value);
+            if (atNs == null) {
+                throw new Violation("the record at %s was skipped", place);
+            }
+            for (Commit commit :
+                    commits.getOrDefault(new Log(topicId, place.partition()), List.of())) {
+                if (checksCommits && commit.offset() > place.offset() && commit.sentNs() < atNs) {
+                    throw new Violation(
+                            "offset %d was committed before the record at %s was consumed",
+                            commit.offset(), place);
+                }
+            }
+        });
+    }
+
+    boolean hasConsumed(Collection<Long> values) {
+        return consumedNs.keySet().containsAll(values);
+    }
+}

@@ -1,0 +1,55 @@
+package io.taffrail.simulation.gateway;
+
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.Isolation;
+import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.kernel.runtime.Sleeper;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** A gateway's client for code that blocks on its responses. */
+record SimBlockingReader(SimGateway gateway, SimThreads threads) implements PartitionReader {
+    @Override
+    public CompletableFuture<Answer<Fetched>> fetch(
+            TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
+        return fetch(partition, offset, maxBytes, maxWaitMs, Isolation.UNCOMMITTED);
+    }
+
+    @Override
+    public CompletableFuture<Answer<Fetched>> fetch(
+            TopicPartition partition,
+            long offset,
+            int maxBytes,
+            int maxWaitMs,
+            Isolation isolation) {
+        return threads.joinable(
+                gateway.process,
+                gateway.client.fetch(partition, offset, maxBytes, maxWaitMs, isolation));
+    }
+
+    @Override
+    public CompletableFuture<Answer<Long>> offset(TopicPartition partition, long timestampMs) {
+        return offset(partition, timestampMs, Isolation.UNCOMMITTED);
+    }
+
+    @Override
+    public CompletableFuture<Answer<Long>> offset(
+            TopicPartition partition, long timestampMs, Isolation isolation) {
+        return threads.joinable(
+                gateway.process, gateway.client.offset(partition, timestampMs, isolation));
+    }
+
+    @Override
+    public CompletableFuture<Map<TopicPartition, Answer<Long>>> offsets(
+            Collection<TopicPartition> partitions, long timestampMs, Isolation isolation) {
+        return threads.joinable(
+                gateway.process, gateway.client.offsets(partitions, timestampMs, isolation));
+    }
+
+    @Override
+    public Sleeper sleeper() {
+        return threads.of(gateway.process);
+    }
+}

@@ -1,0 +1,211 @@
+package io.taffrail.simulation.gateway;
+
+import io.taffrail.broker.partition.Partition;
+import io.taffrail.broker.partition.PartitionView;
+import io.taffrail.broker.partition.Partitions;
+import io.taffrail.controller.command.ControllerCommand;
+import io.taffrail.controller.command.ControllerCommand.CreateCluster;
+import io.taffrail.controller.command.ControllerCommand.CreateTopic;
+import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
+import io.taffrail.kernel.metadata.CoordinatedTopics;
+import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.simulation.cluster.BrokerLife;
+import io.taffrail.simulation.cluster.ClusterChecker;
+import io.taffrail.simulation.cluster.Faults;
+import io.taffrail.simulation.cluster.SimBroker;
+import io.taffrail.simulation.cluster.SimProcess;
+import io.taffrail.simulation.cluster.SimScheduler;
+import io.taffrail.simulation.cluster.SimWorld;
+import io.taffrail.simulation.cluster.Violation;
+import io.taffrail.simulation.transaction.SimCalls;
+import io.taffrail.simulation.transaction.SimCoordinator;
+import io.taffrail.simulation.transaction.SimCoordinators;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Three brokers and two gateways from one seed, and their faults. */
+final class SimDeployment {
+    static final long MS = 1_000_000;
+
+    private static final int BROKERS = 3;
+    private static final int GATEWAYS = 2;
+    private static final int FIRST_CLIENT = 100;
+
+    /** The cluster simulation covers lost and damaged replicas. */
+    private static final Set<Faults.Kind> EXCLUDED = Set.of(Faults.Kind.WIPE, Faults.Kind.ROT);
+
+    final SimWorld world;
+    final SimScheduler scheduler;
+    final SimCoordinators coordinators = new SimCoordinators();
+
+    private final Random random;
+    private final Faults faults;
+    private final Map<Integer, SimGateway> gateways = new TreeMap<>();
+    private long nextProducerId = 1;
+    private int nextAddress = FIRST_CLIENT;
+
+    SimDeployment(Random random) {
+        this.random = random;
+        world = SimWorld.of(random, BROKERS, new ClusterChecker(BROKERS, 0, 1), false);
+        scheduler = world.scheduler();
+        faults = new Faults(world, new Random(random.nextLong()), EXCLUDED, SimBroker::crash);
+    }
+
+    void start() {
+        world.controllers().propose(new CreateCluster(), _ -> {});
+        world.brokers().forEach(SimBroker::start);
+        for (int i = 0; i < GATEWAYS; i++) {
+            var node =
+                    new SimCoordinator(
+                            world,
+                            coordinators,
+                            SimCoordinators.FIRST_ID + i,
+                            () -> nextProducerId++,
+                            new Random(random.nextLong()));
+            coordinators.add(node);
+            assemble(node);
+        }
+        await(
+                () -> "all nodes to register",
+                () ->
+                        world.controllers().image().nodes().stream()
+                                        .filter(NodeImage::isActive)
+                                        .count()
+                                == BROKERS + GATEWAYS);
+        createTopic(CoordinatedTopics.TRANSACTION_STATE, 2);
+    }
+
+    private void assemble(SimCoordinator node) {
+        gateways.put(
+                node.id(),
+                new SimGateway(
+                        world,
+                        coordinators,
+                        node,
+                        this::gateway,
+                        () -> nextProducerId++,
+                        new Random(random.nextLong())));
+    }
+
+    /** Repeats the request, which is rejected while brokers are down. */
+    void createTopic(String name, int count) {
+        var settings =
+                Map.of(
+                        "min.insync.replicas",
+                        "2",
+                        "segment.bytes",
+                        "1048576",
+                        "retention.ms",
+                        "-1");
+        propose(
+                new CreateTopic(name, count, BROKERS, List.of(), settings),
+                () -> world.controllers().image().topic(name) != null);
+    }
+
+    void deleteTopic(UUID topicId) {
+        propose(new DeleteTopic(topicId), () -> world.controllers().image().topic(topicId) == null);
+    }
+
+    private void propose(ControllerCommand command, BooleanSupplier isDone) {
+        await(
+                command::toString,
+                () -> {
+                    if (!isDone.getAsBoolean()) {
+                        world.controllers().propose(command, _ -> {});
+                        runFor(200);
+                    }
+                    return isDone.getAsBoolean();
+                });
+    }
+
+    SimCalls newClient() {
+        return new SimCalls(world, nextAddress++, new SimProcess(scheduler));
+    }
+
+    private SimGateway gateway(int id) {
+        return Objects.requireNonNull(gateways.get(id));
+    }
+
+    SimGateway anyGateway() {
+        return gateway(SimCoordinators.FIRST_ID + random.nextInt(GATEWAYS));
+    }
+
+    /** Causes faults at about that interval. */
+    void strikeUntil(long endNs, long everyMs) {
+        scheduler.after(
+                1 + random.nextLong(2 * everyMs * MS),
+                () -> {
+                    if (scheduler.nowNs() < endNs) {
+                        strike();
+                        strikeUntil(endNs, everyMs);
+                    }
+                });
+    }
+
+    private void strike() {
+        SimCoordinator node = coordinators.all().get(random.nextInt(GATEWAYS));
+        switch (random.nextInt(6)) {
+            case 0 -> {
+                node.crash();
+                assemble(node);
+            }
+            case 1 -> {
+                SimProcess process = node.life().process();
+                process.pause();
+                scheduler.after(1 + random.nextLong(4_000 * MS), process::resume);
+            }
+            default -> faults.strike();
+        }
+    }
+
+    /** Runs until the faults have ended, and repairs what is left of them. */
+    void healAfter(long endNs) {
+        await(
+                () -> "the end of the faults",
+                () -> scheduler.nowNs() > endNs && !faults.isAnyInProgress());
+        faults.heal();
+    }
+
+    @Nullable PartitionView leader(String topic, int partition) {
+        PartitionImage image =
+                Objects.requireNonNull(world.controllers().image().partition(topic, partition));
+        BrokerLife life = image.hasLeader() ? world.broker(image.leader()).life() : null;
+        Partitions all = life == null ? null : life.partitions();
+        Partition found = all == null ? null : all.find(topic, partition);
+        PartitionView view = found == null ? null : found.view();
+        boolean isCurrent =
+                found != null && world.controllers().image().topic(found.id().topicId()) != null;
+        return isCurrent
+                        && view != null
+                        && view.isLeader()
+                        && view.leaderEpoch() == image.leaderEpoch()
+                ? view
+                : null;
+    }
+
+    void runFor(long ms) {
+        long untilNs = scheduler.nowNs() + ms * MS;
+        while (scheduler.nowNs() < untilNs) {
+            scheduler.step();
+        }
+    }
+
+    void await(Supplier<String> what, BooleanSupplier isReached) {
+        long untilNs = scheduler.nowNs() + 60_000 * MS;
+        for (int i = 0; i % 100 != 0 || !isReached.getAsBoolean(); i++) {
+            if (scheduler.nowNs() > untilNs) {
+                throw new Violation("waited 60 s for %s", what.get());
+            }
+            scheduler.step();
+        }
+    }
+}

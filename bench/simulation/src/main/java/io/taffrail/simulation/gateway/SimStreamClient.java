@@ -1,0 +1,223 @@
+package io.taffrail.simulation.gateway;
+
+import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.consume.GroupOptions;
+import io.taffrail.gateway.consume.GroupServices;
+import io.taffrail.gateway.consume.GroupSubscription;
+import io.taffrail.gateway.json.DataFormat;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.stream.Credit;
+import io.taffrail.gateway.stream.Encoding;
+import io.taffrail.gateway.stream.Framing;
+import io.taffrail.gateway.stream.OnReset;
+import io.taffrail.gateway.stream.OnSlow;
+import io.taffrail.gateway.stream.ResumeToken;
+import io.taffrail.gateway.stream.StartPosition;
+import io.taffrail.gateway.stream.SubscribeOptions;
+import io.taffrail.gateway.stream.Subscription;
+import io.taffrail.gateway.stream.SubscriptionRunner;
+import io.taffrail.gateway.transaction.AtomicWrite;
+import io.taffrail.simulation.cluster.Violation;
+import io.taffrail.simulation.gateway.MemberSimulation.Mode;
+import io.taffrail.simulation.gateway.SimSocket.Message;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A client of a socket or an event stream that is slow, stalls, disconnects and seeks. */
+final class SimStreamClient {
+    private static final long MS = SimDeployment.MS;
+
+    private final MemberSimulation run;
+    private final Random random;
+    private final int thinkMs;
+    private @Nullable ResumeToken cursor;
+
+    SimStreamClient(MemberSimulation run, Random random) {
+        this.run = run;
+        this.random = random;
+        this.thinkMs = 2 + random.nextInt(40);
+        later(random.nextInt(1_500), () -> new Session().connect());
+    }
+
+    private void later(long ms, Runnable task) {
+        run.cluster.scheduler.after(1 + ms * MS, task);
+    }
+
+    private final class Session {
+        final SimGateway gateway = run.cluster.anyGateway();
+        final SimMemberCalls calls = new SimMemberCalls(run.cluster, gateway, run.ledger);
+        final GroupServices services = run.services(gateway, calls);
+        final SimSocket connection =
+                new SimSocket(gateway.process, calls, run.ledger, run.mode == Mode.AUTOMATIC);
+        final Map<TopicPartition, List<Long>> processed = new HashMap<>();
+        @Nullable GroupSubscription member;
+        Runnable stop = () -> {};
+        boolean isEnded;
+        boolean isWaiting;
+
+        void connect() {
+            boolean resumes = run.mode == Mode.RESUMING || run.mode == Mode.WITHOUT_GROUP;
+            var options =
+                    new SubscribeOptions(
+                            new ReadRight(
+                                    CallerAccess.unlimited(),
+                                    List.of(MemberSimulation.TOPIC),
+                                    null),
+                            List.of(),
+                            resumes && cursor != null
+                                    ? StartPosition.parse("resume:" + cursor, 0)
+                                    : run.from(),
+                            new Encoding(DataFormat.AUTO, DataFormat.LONG, Framing.LINE),
+                            null,
+                            OnSlow.BLOCK,
+                            OnReset.EARLIEST,
+                            1 + random.nextInt(8),
+                            SubscribeOptions.NO_LIMIT);
+            run.threads
+                    .of(gateway.process)
+                    .start(() -> {
+                        if (run.mode == Mode.WITHOUT_GROUP) {
+                            services.subscriptions()
+                                    .open(options, Credit.unlimited())
+                                    .accept(found -> stream(options, found), _ -> isEnded = true);
+                        } else if (services.subscriptions().partitions(options.right(), List.of())
+                                instanceof Answer.Given<?>) {
+                            join(options);
+                        } else {
+                            isEnded = true;
+                        }
+                    });
+            read();
+        }
+
+        void stream(SubscribeOptions options, Subscription subscription) {
+            ResumeToken start = subscription.resumeToken();
+            connection.opened(start);
+            SubscriptionRunner runner =
+                    services.subscriptions().runner(options, subscription, connection);
+            follow(runner, runner::stop, runner.start());
+        }
+
+        void join(SubscribeOptions options) {
+            var group =
+                    new GroupOptions(
+                            MemberSimulation.GROUP,
+                            run.mode == Mode.MANUAL || run.mode == Mode.TRANSACTIONAL);
+            GroupSubscription joined =
+                    services.open(options, group, Credit.unlimited(), connection, connection);
+            member = joined;
+            follow(joined.runner(), joined::stop, joined.start());
+        }
+
+        void follow(SubscriptionRunner runner, Runnable end, CompletableFuture<Void> ended) {
+            connection.onRoom(runner::goOn);
+            stop = end;
+            if (isEnded) {
+                end.run();
+            }
+            tick();
+            ended.whenComplete((_, failure) -> {
+                isEnded = true;
+                if (failure != null) {
+                    run.cluster.scheduler.fail(new Violation("a stream failed: %s", failure));
+                }
+            });
+        }
+
+        void tick() {
+            services.subscriptions().fetches().tick();
+            if (!isEnded) {
+                gateway.process.after(500 * MS, this::tick);
+            }
+        }
+
+        void read() {
+            if (isEnded || !gateway.process.isAlive() || run.happens(random, thinkMs / 5_000.0)) {
+                disconnect();
+                return;
+            }
+            Message message = isWaiting ? null : connection.read();
+            if (message != null) {
+                cursor = message.position();
+            }
+            switch (message) {
+                case null -> {}
+                case Message.Assigned assigned ->
+                        assigned.partitions()
+                                .forEach(each -> run.started(each, assigned.position()));
+                case Message.Received record -> process(record);
+            }
+            long pauseMs = run.isCalm() && message != null ? 0 : random.nextInt(thinkMs);
+            later(
+                    run.happens(random, thinkMs / 10_000.0) ? random.nextInt(8_000) : pauseMs,
+                    this::read);
+        }
+
+        /** The gateway notices late, and writes into the network until then. */
+        void disconnect() {
+            gateway.process.after(
+                    random.nextInt(1_500) * MS,
+                    () -> {
+                        isEnded = true;
+                        connection.close();
+                        stop.run();
+                    });
+            later(random.nextInt(500), () -> new Session().connect());
+        }
+
+        void process(Message.Received record) {
+            run.ledger.consumed(record.value());
+            GroupSubscription joined = member;
+            if (joined != null && run.mode == Mode.MANUAL) {
+                acknowledge(joined, record);
+            } else if (joined != null && run.mode == Mode.TRANSACTIONAL) {
+                transact(joined, record);
+            }
+        }
+
+        void acknowledge(GroupSubscription joined, Message.Received record) {
+            List<Long> offsets =
+                    processed.computeIfAbsent(record.partition(), _ -> new ArrayList<>());
+            offsets.add(record.offset());
+            long earlier = offsets.get(random.nextInt(offsets.size()));
+            if (!run.happens(random, 0.3)) {
+                gateway.process.run(
+                        () -> joined.acknowledge(Map.of(record.partition(), record.offset())));
+            }
+            if (run.happens(random, 0.2)) {
+                gateway.process.run(() -> joined.acknowledge(Map.of(record.partition(), earlier)));
+            }
+            if (run.seeks && run.happens(random, 0.02)) {
+                gateway.process.run(() -> joined.seek(Map.of(record.partition(), earlier)));
+            }
+            // An acknowledgement that was left out is made up for in the end.
+            run.whenCalm(() ->
+                    gateway.process.run(
+                            () -> joined.acknowledge(Map.of(record.partition(), record.offset()))));
+        }
+
+        /** Copies the record. After an error it reconnects, to continue at the committed offset. */
+        void transact(GroupSubscription joined, Message.Received record) {
+            Map<TopicPartition, Long> next = Map.of(record.partition(), record.offset() + 1);
+            var write =
+                    new AtomicWrite(
+                            AtomicWrite.of(
+                                            MemberSimulation.RESULTS,
+                                            List.of(run.record(record.value(), 0)))
+                                    .records(),
+                            Map.of(MemberSimulation.GROUP, next));
+            isWaiting = true;
+            gateway.process.run(() ->
+                    joined.transact(next, by -> gateway.transactions.write(write.fencedBy(by)))
+                            .thenAccept(response ->
+                                    response.accept(_ -> isWaiting = false, _ -> isEnded = true)));
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.taffrail.simulation.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.taffrail.simulation.BugHunt;
+import io.taffrail.simulation.MutantLoader;
+import io.taffrail.simulation.MutantLoader.Behaviour;
+import io.taffrail.simulation.gateway.MemberSimulation.Mode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Whatever fails, a consumer skips no record. */
+class MemberSimulationTest {
+    private static final int SEEDS = 18;
+
+    @Test
+    void noRecordIsSkippedWhateverFails() {
+        run(0, SEEDS);
+    }
+
+    @Test
+    @Tag("swarm")
+    void noRecordIsSkippedInASwarm() {
+        run(SEEDS, Integer.getInteger("seeds", 3_000));
+    }
+
+    /** Replays one seed: {@code -Dtest=MemberSimulationTest#oneSeed -Dseed=…}. */
+    @Test
+    void oneSeed() {
+        long seed = Long.getLong("seed", 28L);
+        assertThat(new MemberSimulation(seed).run()).isEqualTo(new MemberSimulation(seed).run());
+    }
+
+    /**
+     * The search begins at a seed that has found the bug, and continues if that one no longer does.
+     */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a closed connection's commit wins over the cursor, stream.StartPosition$At, isResumed, NOTHING, 20",
+        "an id omits partitions that are not assigned yet, stream.Subscription, inherit, NOTHING, 56",
+        "a marker stays unacknowledged, consume.MemberPartitions, passGap, NOTHING, 18",
+        "a repeated poll omits records, consume.PullSource, isRepeatable, NOTHING, 24",
+        "an automatic commit undoes an explicit one, consume.MemberPartitions, committedByClient, NOTHING, 36",
+        "a response that was not written is acknowledged, consume.PullPolls, unsent, NOTHING, 24",
+    })
+    void findsAPlantedBug(
+            String what, String className, String method, Behaviour behaviour, long first)
+            throws Exception {
+        BugHunt.in(
+                        MemberSimulation.class,
+                        new MutantLoader("gateway." + className, method, behaviour))
+                .among(seed -> seed >= first && Mode.of(seed) == Mode.of(first))
+                .mustFind(what, (int) first + 3_000);
+    }
+
+    private static void run(long first, int count) {
+        long records = 0;
+        for (long seed = first; seed < first + count; seed++) {
+            try {
+                records += new MemberSimulation(seed).run();
+            } catch (RuntimeException | AssertionError failure) {
+                throw new AssertionError(
+                        "seed %d: %s%n  replay: -Dtest=MemberSimulationTest#oneSeed -Dseed=%d"
+                                .formatted(seed, failure.getMessage(), seed),
+                        failure);
+            }
+        }
+        assertThat(records).isGreaterThan(50L * count);
+    }
+}

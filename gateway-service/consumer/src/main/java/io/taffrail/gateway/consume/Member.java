@@ -1,0 +1,395 @@
+package io.taffrail.gateway.consume;
+
+import io.taffrail.gateway.consume.Lease.Mark;
+import io.taffrail.gateway.consume.Lease.Phase;
+import io.taffrail.gateway.consume.StartOffsets.Start;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.Committer;
+import io.taffrail.gateway.link.GroupCalls.Committed;
+import io.taffrail.gateway.link.GroupMember;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.TopicImage;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects the partitions of a consumer to its group: looks up positions, commits, and releases
+ * revoked partitions. It never waits for the transport, which may be blocked by its client. Any
+ * thread may call; the work is done on the loop.
+ */
+final class Member implements GroupMember.Listener, MemberCommits.Owner {
+    /** Far below the rebalance timeout, so that a client that is gone delays the others little. */
+    static final long GRACE_MS = 5_000;
+
+    private static final long COMMIT_MS = 500;
+    private static final long RETRY_MS = 200;
+    private static final long LEAVE_MS = 2_000;
+
+    private final GroupServices services;
+    private final String group;
+    private final List<String> topics;
+    private final MemberPartitions partitions;
+    private final StartOffsets starts;
+    private final MemberCommits commits;
+    private final Transport transport;
+    private final @Nullable GroupMember membership;
+
+    // Owned by the loop.
+    private final List<Revocation> revocations = new ArrayList<>();
+    private final Set<Lease> announced = new HashSet<>();
+    private final Set<Lease> withoutStart = new HashSet<>();
+    private boolean isLocating;
+    private boolean isLeaving;
+
+    /** Sends records to the client. Called on the loop, which must not be blocked. */
+    interface Transport {
+        /** These are to be read from their marks, which the group has committed. */
+        void assigned(List<Mark> starts);
+
+        /** These are not to be read any more; it reports each as stopped. */
+        void revoked(List<Lease> leases);
+
+        /** These have no committed offset, and the client has asked for no other start. */
+        void needsPosition(List<TopicPartition> partitions);
+
+        void failed(Rejected why);
+    }
+
+    private static final class Revocation {
+        final List<Lease> leases;
+        final CompletableFuture<Void> released = new CompletableFuture<>();
+        boolean isGraceOver;
+        boolean isCommitRequested;
+
+        Revocation(List<Lease> leases) {
+            this.leases = leases;
+        }
+    }
+
+    /**
+     * @param topics what it subscribes to; empty for a consumer that chooses its partitions
+     */
+    Member(
+            GroupServices services,
+            String group,
+            List<String> topics,
+            MemberPartitions partitions,
+            StartOffsets.Policy policy,
+            Transport transport) {
+        this.services = services;
+        this.group = group;
+        this.topics = topics;
+        this.partitions = partitions;
+        this.transport = transport;
+        this.starts = new StartOffsets(services, group, policy);
+        this.commits = new MemberCommits(services, partitions, this);
+        this.membership =
+                topics.isEmpty()
+                        ? null
+                        : new GroupMember(
+                                services.calls(),
+                                services.loop(),
+                                group,
+                                services.newMemberId(),
+                                topics,
+                                this);
+    }
+
+    void start() {
+        if (membership != null) {
+            membership.start();
+        }
+    }
+
+    /** Also commits what is acknowledged without a request, at an interval. */
+    void commitRegularly() {
+        services.loop()
+                .schedule(
+                        COMMIT_MS,
+                        () -> {
+                            if (!isLeaving) {
+                                commits.request();
+                                commitRegularly();
+                            }
+                        });
+    }
+
+    @Override
+    public Committer committer() {
+        return membership == null
+                ? Committer.outside(group)
+                : new Committer(group, membership.id(), membership.epoch());
+    }
+
+    /** On the loop. */
+    void preferCommitted() {
+        starts.preferCommitted();
+    }
+
+    /** The transport has changed the partitions in a way that may end a wait. */
+    void changed() {
+        services.loop().execute(this::advance);
+    }
+
+    /** Commits what is acknowledged. */
+    void commit() {
+        services.loop()
+                .execute(() -> {
+                    commits.request();
+                    releaseSettled();
+                });
+    }
+
+    CompletableFuture<Answer<Committed>> commit(MemberCommits.Request request) {
+        var result = new CompletableFuture<Answer<Committed>>();
+        services.loop()
+                .execute(() -> {
+                    commits.request(request, result);
+                    releaseSettled();
+                });
+        return result;
+    }
+
+    @Override
+    public @Nullable Rejected objection(Collection<TopicPartition> wanted) {
+        for (TopicPartition partition : wanted) {
+            if (topics.contains(partition.topic()) && partitions.find(partition) == null) {
+                return notAssigned(partition);
+            }
+        }
+        return null;
+    }
+
+    static Rejected notAssigned(TopicPartition partition) {
+        return new Rejected(
+                Rejection.ILLEGAL_GENERATION,
+                partition
+                        + " is not assigned to this member now, so its offset was not committed;"
+                        + " its next owner receives the uncommitted records");
+    }
+
+    @Override
+    public void onCommitEnded(@Nullable Rejected failure) {
+        List<Lease> starting = partitions.where(lease -> lease.phase == Phase.STARTING);
+        if (failure != null && !starting.isEmpty() && !isLeaving) {
+            starting.forEach(partitions::release);
+            transport.failed(failure);
+        }
+        advance();
+    }
+
+    /** Commits what is acknowledged, and leaves the group. Completes within a bounded time. */
+    CompletableFuture<Void> leave() {
+        var left = new CompletableFuture<Void>();
+        services.loop()
+                .execute(() -> {
+                    isLeaving = true;
+                    Revocation all = revoke(partitions.where(_ -> true));
+                    revocations.forEach(each -> each.isGraceOver = true);
+                    services.loop().schedule(LEAVE_MS, () -> release(all));
+                    all.released.thenRun(() -> {
+                        commits.close();
+                        services.loop().schedule(LEAVE_MS, () -> left.complete(null));
+                        if (membership == null) {
+                            left.complete(null);
+                        } else {
+                            membership.leave().thenRun(() -> left.complete(null));
+                        }
+                    });
+                    advance();
+                });
+        return left;
+    }
+
+    /** Takes no further records, and completes when the delivered ones are acknowledged. */
+    CompletableFuture<Void> drain() {
+        var drained = new CompletableFuture<Void>();
+        services.loop()
+                .execute(() -> {
+                    isLeaving = true;
+                    revoke(partitions.where(_ -> true))
+                            .released
+                            .thenRun(() -> drained.complete(null));
+                    partitions.where(_ -> true).forEach(partitions::stopped);
+                    advance();
+                });
+        return drained;
+    }
+
+    @Override
+    public void onAssigned(Set<TopicPartition> assigned) {
+        for (TopicPartition partition : assigned) {
+            UUID topicId = Objects.requireNonNull(membership).topicId(partition.topic());
+            TopicImage topic = services.subscriptions().image().topic(partition.topic());
+            if (topicId == null && topic != null) {
+                topicId = topic.id();
+            }
+            if (!isLeaving && topicId != null) {
+                partitions.assign(partition, topicId);
+            }
+        }
+        advance();
+    }
+
+    @Override
+    public CompletableFuture<?> onRevoked(Set<TopicPartition> revoked) {
+        List<Lease> leases = partitions.where(lease -> revoked.contains(lease.partition));
+        Revocation revocation = revoke(leases);
+        withdraw(leases);
+        services.loop()
+                .schedule(
+                        GRACE_MS,
+                        () -> {
+                            revocation.isGraceOver = true;
+                            advance();
+                        });
+        advance();
+        return revocation.released;
+    }
+
+    private Revocation revoke(List<Lease> leases) {
+        leases.forEach(partitions::revoke);
+        var revocation = new Revocation(leases);
+        revocations.add(revocation);
+        return revocation;
+    }
+
+    @Override
+    public void onLost(Set<TopicPartition> lost) {
+        List<Lease> leases = partitions.where(lease -> lost.contains(lease.partition));
+        leases.forEach(partitions::release);
+        withdraw(leases);
+        advance();
+    }
+
+    /** The transport hears only of leases that it was told to read. */
+    private void withdraw(List<Lease> leases) {
+        List<Lease> known = new ArrayList<>();
+        for (Lease lease : leases) {
+            withoutStart.remove(lease);
+            if (announced.remove(lease)) {
+                known.add(lease);
+            } else {
+                partitions.stopped(lease);
+            }
+        }
+        if (!known.isEmpty()) {
+            transport.revoked(known);
+        }
+    }
+
+    @Override
+    public void onFailed(Rejected why) {
+        transport.failed(why);
+    }
+
+    private void advance() {
+        if (!isLeaving) {
+            locate();
+            announce();
+        }
+        releaseSettled();
+    }
+
+    private void releaseSettled() {
+        for (Revocation revocation : List.copyOf(revocations)) {
+            if (revocation.isGraceOver
+                    || revocation.leases.stream().allMatch(partitions::isSettled)) {
+                releaseWhenCommitted(revocation);
+            }
+        }
+    }
+
+    /** The next owner starts at the committed offsets, so the last commit is awaited. */
+    private void releaseWhenCommitted(Revocation revocation) {
+        if (!revocation.isCommitRequested) {
+            revocation.isCommitRequested = true;
+            commits.request();
+        }
+        if (!commits.isBusy() || revocation.leases.stream().allMatch(partitions::isCommitted)) {
+            release(revocation);
+        }
+    }
+
+    private void release(Revocation revocation) {
+        revocation.leases.forEach(partitions::release);
+        revocations.remove(revocation);
+        revocation.released.complete(null);
+    }
+
+    private void announce() {
+        if (!commits.isBusy()
+                && !partitions.where(lease -> lease.phase == Phase.STARTING).isEmpty()) {
+            commits.request();
+        }
+        List<Mark> ready =
+                partitions.positions(
+                        lease -> lease.phase == Phase.READING && !announced.contains(lease));
+        for (Mark mark : ready) {
+            announced.add(mark.lease());
+            starts.used(mark.lease());
+        }
+        if (!ready.isEmpty()) {
+            transport.assigned(ready);
+        }
+    }
+
+    private void locate() {
+        withoutStart.removeIf(partitions::isReading);
+        List<Lease> leases =
+                partitions.where(
+                        lease -> lease.phase == Phase.LOCATING && !withoutStart.contains(lease));
+        if (isLocating || leases.isEmpty()) {
+            return;
+        }
+        isLocating = true;
+        starts.find(leases, partitions.where(lease -> lease.isOutOfRange))
+                .thenAccept(response ->
+                        services.loop()
+                                .execute(() -> {
+                                    List<Start> found = response.fold(all -> all, _ -> List.of());
+                                    take(found);
+                                    isLocating = found.size() < leases.size();
+                                    if (isLocating) {
+                                        services.loop()
+                                                .schedule(
+                                                        RETRY_MS,
+                                                        () -> {
+                                                            isLocating = false;
+                                                            advance();
+                                                        });
+                                    }
+                                    advance();
+                                }));
+    }
+
+    /** The coordinator may reject the commits of a consumer that is not a member. */
+    private boolean commitsStart() {
+        return membership != null;
+    }
+
+    private void take(List<Start> found) {
+        boolean isMissing = false;
+        for (Start start : found) {
+            Lease lease = start.lease();
+            if (start.position() != Lease.UNKNOWN) {
+                announced.remove(lease);
+                partitions.locate(lease, start.position(), start.committed(), commitsStart());
+            } else {
+                isMissing |= withoutStart.add(lease);
+            }
+        }
+        if (isMissing) {
+            transport.needsPosition(withoutStart.stream().map(lease -> lease.partition).toList());
+        }
+    }
+}

@@ -1,0 +1,289 @@
+package io.taffrail.gateway.consume;
+
+import io.taffrail.gateway.consume.Lease.Mark;
+import io.taffrail.gateway.consume.Lease.Phase;
+import io.taffrail.gateway.link.TopicPartition;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The partitions of one consumer, on any transport: which it has, where it reads, and what may be
+ * committed. A commit never passes what was acknowledged, and moves back only after a seek. No time
+ * and no I/O; each method is one step under one lock.
+ */
+final class MemberPartitions {
+    private final Map<TopicPartition, Lease> leases =
+            new TreeMap<>(
+                    Comparator.comparing(TopicPartition::topic)
+                            .thenComparingInt(TopicPartition::partition));
+    private final Set<TopicPartition> released = new HashSet<>();
+    private final boolean commitsAcknowledged;
+
+    /**
+     * @param commitsAcknowledged false when only explicit commits change the group's offsets
+     */
+    MemberPartitions(boolean commitsAcknowledged) {
+        this.commitsAcknowledged = commitsAcknowledged;
+    }
+
+    synchronized void assign(TopicPartition partition, UUID topicId) {
+        Lease before = leases.put(partition, new Lease(partition, topicId));
+        if (before != null) {
+            before.phase = Phase.RELEASED;
+        }
+    }
+
+    synchronized @Nullable Lease find(TopicPartition partition) {
+        return leases.get(partition);
+    }
+
+    /** The position of a partition that the client has been assigned, or null. */
+    synchronized @Nullable Mark position(TopicPartition partition) {
+        Lease lease = leases.get(partition);
+        return lease == null || lease.phase == Phase.STARTING || lease.position == Lease.UNKNOWN
+                ? null
+                : lease.mark();
+    }
+
+    /** The leases that match, ordered by partition. The predicate runs under the lock. */
+    synchronized List<Lease> where(Predicate<Lease> wanted) {
+        return leases.values().stream().filter(wanted).toList();
+    }
+
+    /** The positions of the leases that match. */
+    synchronized List<Mark> positions(Predicate<Lease> wanted) {
+        return leases.values().stream().filter(wanted).map(Lease::mark).toList();
+    }
+
+    synchronized boolean isReading(Lease lease) {
+        return lease.phase == Phase.READING;
+    }
+
+    /**
+     * Sets the position that was looked up, unless the lease has one by now.
+     *
+     * @param committed the group's offset, or {@link Lease#UNKNOWN} when it has none
+     * @param commitsFirst whether reading waits until the group has the position
+     */
+    synchronized void locate(Lease lease, long position, long committed, boolean commitsFirst) {
+        if (lease.phase != Phase.LOCATING) {
+            return;
+        }
+        if (lease.isOutOfRange) {
+            seek(lease, position);
+            return;
+        }
+        startAt(lease, position);
+        lease.committed = committed;
+        if (commitsFirst || commitsAcknowledged) {
+            lease.target = position;
+        }
+        lease.phase = commitsFirst && position != committed ? Phase.STARTING : Phase.READING;
+    }
+
+    private static void startAt(Lease lease, long position) {
+        lease.position = position;
+        lease.recordsEnd = position;
+        lease.acknowledged = position;
+    }
+
+    /** The log does not have the position, so another one must be looked up. */
+    synchronized void relocate(Mark at) {
+        if (isCurrent(at) && at.lease().phase == Phase.READING) {
+            at.lease().phase = Phase.LOCATING;
+            at.lease().isOutOfRange = true;
+        }
+    }
+
+    /** Records at and after the offset are delivered again, and must be acknowledged again. */
+    synchronized void seek(Lease lease, long offset) {
+        if (lease.isRevoked()) {
+            return;
+        }
+        lease.phase = Phase.READING;
+        lease.isUsed = true;
+        lease.seeks++;
+        lease.position = offset;
+        lease.recordsEnd = offset;
+        lease.acknowledged = Math.min(lease.acknowledged, offset);
+        if (commitsAcknowledged) {
+            lease.target = Math.min(lease.target, offset);
+        }
+    }
+
+    /**
+     * The transport was given everything before the position.
+     *
+     * @param recordsEnd after its last record, or {@link Lease#UNKNOWN} when it had none
+     */
+    synchronized Mark delivered(Lease lease, long recordsEnd, long position) {
+        lease.isUsed |= position != lease.position;
+        lease.recordsEnd = Math.max(lease.recordsEnd, recordsEnd);
+        lease.position = position;
+        passGap(lease);
+        return lease.mark();
+    }
+
+    /** As {@link #delivered}, if the lease is still being read at that mark. */
+    synchronized boolean deliver(Mark from, long recordsEnd, long position) {
+        Lease lease = from.lease();
+        boolean isNext =
+                isCurrent(from) && lease.phase == Phase.READING && lease.position == from.offset();
+        if (isNext) {
+            delivered(lease, recordsEnd, position);
+        }
+        return isNext;
+    }
+
+    /** What was delivered since the mark has not reached the client. */
+    synchronized void rewind(Mark to) {
+        Lease lease = to.lease();
+        if (isCurrent(to) && lease.acknowledged < lease.recordsEnd) {
+            lease.position = Math.max(lease.acknowledged, Math.min(lease.position, to.offset()));
+            lease.recordsEnd = Math.min(lease.recordsEnd, lease.position);
+        }
+    }
+
+    /** Whether the lease is held, and has had no seek since the mark. */
+    synchronized boolean isCurrent(Mark mark) {
+        return mark.lease().phase != Phase.RELEASED && mark.lease().seeks == mark.seeks();
+    }
+
+    /** Everything before the marks has reached the client. */
+    synchronized void acknowledge(List<Mark> marks) {
+        for (Mark mark : marks) {
+            if (isCurrent(mark)) {
+                acknowledge(mark.lease(), mark.offset());
+            }
+        }
+    }
+
+    /** The client has processed everything before the offset. */
+    synchronized void acknowledge(Lease lease, long nextOffset) {
+        raise(lease, nextOffset);
+        passGap(lease);
+    }
+
+    /** Markers, and records that a filter skips, need no acknowledgement. */
+    private void passGap(Lease lease) {
+        if (lease.acknowledged >= lease.recordsEnd && !lease.isTransactional) {
+            raise(lease, lease.position);
+        }
+    }
+
+    private void raise(Lease lease, long nextOffset) {
+        if (nextOffset > lease.acknowledged) {
+            lease.acknowledged = nextOffset;
+            if (commitsAcknowledged) {
+                lease.target = Math.max(lease.target, nextOffset);
+            }
+        }
+    }
+
+    /** The offsets that the group should have and may not have. */
+    synchronized List<Mark> uncommitted() {
+        return leases.values().stream()
+                .filter(MemberPartitions::isUncommitted)
+                .map(lease -> new Mark(lease, lease.seeks, lease.target))
+                .toList();
+    }
+
+    private static boolean isUncommitted(Lease lease) {
+        return lease.target != Lease.UNKNOWN && lease.target != lease.committed;
+    }
+
+    /** A commit is being sent; until it succeeds, the group may have either offset. */
+    synchronized void committing(Lease lease) {
+        lease.committed = Lease.UNKNOWN;
+    }
+
+    synchronized void committed(Lease lease, long offset) {
+        lease.committed = offset;
+        if (!commitsAcknowledged) {
+            lease.target = Lease.UNKNOWN;
+        }
+        if (lease.phase == Phase.STARTING) {
+            lease.phase = Phase.READING;
+        }
+    }
+
+    /**
+     * The client has committed an offset of its choice. Before its first record it starts there.
+     */
+    synchronized void committedByClient(Lease lease, long offset) {
+        lease.target = commitsAcknowledged ? offset : Lease.UNKNOWN;
+        lease.committed = offset;
+        if (!lease.isUsed && !lease.isRevoked()) {
+            startAt(lease, offset);
+            lease.phase = Phase.READING;
+        }
+    }
+
+    /**
+     * A transaction is to commit an offset. From now on nothing is committed without an
+     * acknowledgement, since such a commit could overwrite the later offset of a transaction.
+     */
+    synchronized void joinTransaction(Lease lease) {
+        lease.isTransactional = true;
+    }
+
+    /**
+     * Whether a transaction with this offset would repeat work. Several may have the same offset,
+     * unless one of them can be a late one from an earlier assignment.
+     */
+    synchronized boolean isProcessed(Mark next) {
+        Lease lease = next.lease();
+        return lease.phase == Phase.LOCATING
+                || next.offset() < lease.target
+                || next.offset() == lease.target && released.contains(lease.partition);
+    }
+
+    synchronized void committedByTransaction(Lease lease, long offset) {
+        lease.acknowledged = Math.max(lease.acknowledged, offset);
+        lease.target = Math.max(lease.target, offset);
+        lease.committed = offset;
+    }
+
+    /** Nothing further may be delivered. */
+    synchronized void revoke(Lease lease) {
+        if (!lease.isRevoked()) {
+            lease.phase = lease.phase == Phase.READING ? Phase.STOPPING : Phase.STOPPED;
+        }
+    }
+
+    /** The transport has sent its last record. */
+    synchronized void stopped(Lease lease) {
+        if (lease.phase == Phase.STOPPING) {
+            lease.phase = Phase.STOPPED;
+        }
+    }
+
+    /** Whether a revoked lease expects no further acknowledgement. */
+    synchronized boolean isSettled(Lease lease) {
+        return lease.phase == Phase.RELEASED
+                || lease.phase == Phase.STOPPED && lease.acknowledged >= lease.recordsEnd;
+    }
+
+    /** Whether the lease was released before the group had that offset. */
+    synchronized boolean isLostBefore(Mark mark) {
+        return mark.lease().phase == Phase.RELEASED && mark.lease().committed < mark.offset();
+    }
+
+    synchronized boolean isCommitted(Lease lease) {
+        return lease.phase == Phase.RELEASED || !isUncommitted(lease);
+    }
+
+    /** The partition may belong to another member from now on. */
+    synchronized void release(Lease lease) {
+        lease.phase = Phase.RELEASED;
+        leases.remove(lease.partition, lease);
+        released.add(lease.partition);
+    }
+}

@@ -1,0 +1,112 @@
+package io.taffrail.gateway.ws;
+
+import io.taffrail.gateway.consume.GroupSubscription;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.transaction.AtomicWrite;
+import io.taffrail.gateway.transaction.Places;
+import io.taffrail.kernel.fault.Rejection;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the transactions of a socket in their order, and fences their offsets by the assignments of
+ * its group members. Owned by the thread of the socket's input.
+ */
+final class SocketTransactions {
+    private static final int GROUPS_MAX = 1_000;
+
+    private final Collection<Running> running;
+
+    /** A former member is not a client outside the group, whose commits are not fenced. */
+    private final Set<String> joined = new HashSet<>();
+
+    private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
+
+    /** The partitions whose offsets have failed since the socket last had no transaction. */
+    private final Set<TopicPartition> failed = ConcurrentHashMap.newKeySet();
+
+    /**
+     * @param running a view of the socket's subscriptions
+     */
+    SocketTransactions(Collection<Running> running) {
+        this.running = running;
+    }
+
+    void joined(String group) {
+        if (joined.size() < GROUPS_MAX) {
+            joined.add(group);
+        }
+    }
+
+    /** One that waited for a failed one would commit past that one's records, so it fails too. */
+    CompletableFuture<Answer<Places>> write(
+            AtomicWrite write, Function<AtomicWrite, CompletableFuture<Answer<Places>>> pool) {
+        Set<TopicPartition> read = new HashSet<>();
+        write.nextOffsets().values().forEach(offsets -> read.addAll(offsets.keySet()));
+        var fenced = fenced(write, pool);
+        if (last.isDone()) {
+            failed.clear();
+        }
+        var result =
+                last.thenCompose(_ ->
+                                Collections.disjoint(failed, read)
+                                        ? fenced.apply(write)
+                                        : afterFailure())
+                        .whenComplete((response, _) ->
+                                response.accept(_ -> {}, _ -> failed.addAll(read)));
+        last = result;
+        return result;
+    }
+
+    private static CompletableFuture<Answer<Places>> afterFailure() {
+        return CompletableFuture.completedFuture(
+                Answer.refused(
+                        Rejection.INVALID_TXN_STATE,
+                        "the transaction was not run, because an earlier one with an offset of the same"
+                                + " partition failed: repeat both in order"));
+    }
+
+    private Function<AtomicWrite, CompletableFuture<Answer<Places>>> fenced(
+            AtomicWrite write, Function<AtomicWrite, CompletableFuture<Answer<Places>>> pool) {
+        var next = pool;
+        for (var entry : write.nextOffsets().entrySet()) {
+            Map<TopicPartition, Long> offsets = entry.getValue();
+            GroupSubscription member = member(entry.getKey(), offsets.keySet());
+            if (member != null) {
+                var inner = next;
+                next = asked -> member.transact(offsets, by -> inner.apply(asked.fencedBy(by)));
+            } else if (joined.contains(entry.getKey())) {
+                return _ ->
+                        CompletableFuture.completedFuture(
+                                Answer.refused(
+                                        Rejection.ILLEGAL_GENERATION,
+                                        "this socket is no longer a member of group "
+                                                + entry.getKey()
+                                                + ", so the transaction was not run: subscribe again"));
+            }
+        }
+        return next;
+    }
+
+    /** The one that has the partitions, or else any, which rejects them. */
+    private @Nullable GroupSubscription member(String group, Set<TopicPartition> partitions) {
+        GroupSubscription found = null;
+        for (Running each : running) {
+            GroupSubscription member = each.group();
+            if (member != null
+                    && member.group().equals(group)
+                    && (found == null || partitions.stream().anyMatch(member::has))) {
+                found = member;
+            }
+        }
+        return found;
+    }
+}
