@@ -43,7 +43,7 @@ class GatewaySimulationTest {
         "keys are forgotten in a restart, gateway.idempotency.KeyShard, load, NOTHING",
         "a table responds before it has read the log, gateway.table.TopicTable, endOf, NOTHING",
         "a number overwrites the text with its bytes, gateway.filter.KeyBytes, isText, NOTHING",
-        "a table with many keys is rejected, gateway.table.PartitionTable, grow, NOTHING",
+        "a table with many keys is rejected, gateway.table.LatestRecords, grow, NOTHING",
         "the leader ignores a condition, broker.api.AppendIfHandler, isUnchanged, TRUE",
         "a retry fails on its own record, broker.api.AppendIfHandler, hasAlready, NOTHING",
     })

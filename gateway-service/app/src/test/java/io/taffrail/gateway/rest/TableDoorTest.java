@@ -3,6 +3,7 @@ package io.taffrail.gateway.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
+import io.taffrail.gateway.keys.Murmur2;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.ws.SocketProbe;
@@ -181,6 +182,72 @@ class TableDoorTest {
         assertThat(put("spread/table/k", "newest").body()).contains("\"partition\":1,");
         assertThat(delete("spread/table/k").statusCode()).isEqualTo(200);
         assertThat(http.get("/topics/spread/table/k").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void aKeyThatHasMovedIsListedOnceAndStaysDeleted() throws Exception {
+        addTable("moved", 2);
+        int usual = Murmur2.partition("row".getBytes(StandardCharsets.UTF_8), 5);
+        String records = "/topics/moved/records?key=row&timestamp=";
+        http.post(records + "1000&partition=" + (usual == 0 ? 1 : 0), "old");
+        gateway.cluster().createPartitions("moved", 5, false).join();
+        http.post(records + "2000", "new");
+
+        assertThat(http.get("/topics/moved/table").body()).contains("\"new\"", "\"found\":1,");
+        try (SocketProbe probe = SocketProbe.open(gateway, "/topics/moved/ws?from=table")) {
+            assertThat(probe.hear()).contains("\"new\"");
+            http.post(records + "3000", "", "Kafka-Tombstone", "true");
+            assertThat(probe.hear()).contains("\"value\":null");
+        }
+        assertThat(http.get("/topics/moved/table/row").statusCode()).isEqualTo(404);
+        assertThat(http.get("/topics/moved/table").body()).contains("\"found\":0,");
+        assertThat(put("moved/table/row", "again", "If-None-Match", "*").statusCode())
+                .isEqualTo(201);
+        assertThat(value("moved/table/row")).isEqualTo("again");
+    }
+
+    @Test
+    void aKeyThatIsCreatedAgainIsVisibleWhateverItsTimestamp() throws Exception {
+        addTable("skewed", 2);
+        int usual = Murmur2.partition("row".getBytes(StandardCharsets.UTF_8), 2);
+        http.post("/topics/skewed/records?key=row&partition=" + (1 - usual), "old");
+        delete("skewed/table/row");
+
+        put("skewed/table/row", "again", "Kafka-Timestamp", "1000");
+
+        assertThat(value("skewed/table/row")).isEqualTo("again");
+    }
+
+    @Test
+    void aListingHasEveryKeyOnceWhileKeysAreUpdated() throws Exception {
+        addTable("busy", 1);
+        int keys = 400;
+        var partition = new TopicPartition("busy", 0);
+        for (int i = 0; i < keys; i++) {
+            write(partition, ("k" + i).getBytes(StandardCharsets.UTF_8), "x".repeat(50_000), 1_000);
+        }
+        var request =
+                http.request(
+                        "GET",
+                        "/topics/busy/table",
+                        BodyPublishers.noBody(),
+                        "Accept",
+                        "application/x-ndjson");
+
+        // The listing is larger than the sockets buffer, so it waits until it is read.
+        try (var lines =
+                HttpProbe.CLIENT.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
+            var listing = lines.filter(line -> line.contains("\"key\":")).iterator();
+            assertThat(listing.next()).contains("\"key\":\"k0\"");
+            put("busy/table/k0", "new");
+            put("busy/table/k399", "new");
+            assertThat(value("busy/table/k399")).isEqualTo("new");
+
+            for (int i = 1; i < keys; i++) {
+                assertThat(listing.next()).contains("\"key\":\"k" + i + "\"");
+            }
+            assertThat(listing.hasNext()).isFalse();
+        }
     }
 
     @Test

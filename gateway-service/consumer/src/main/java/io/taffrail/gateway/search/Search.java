@@ -40,6 +40,10 @@ public final class Search implements AutoCloseable {
     private final ReadAhead ahead;
     private final BatchSearch batches;
     private final long total;
+
+    /** Of a table: otherwise a key that is updated during the search would be omitted. */
+    private final TablePart.@Nullable Snapshot snapshot;
+
     private long records;
     private long bytes;
     private long found;
@@ -49,10 +53,16 @@ public final class Search implements AutoCloseable {
         this.plan = plan;
         this.reader = reader;
         this.searches = searches;
+        this.snapshot =
+                plan.tables().values().stream().findAny().map(TablePart::snapshot).orElse(null);
         long offsets = 0;
         for (var entry : plan.from().nextOffsets().entrySet()) {
             long position = entry.getValue();
-            long end = plan.ends().getOrDefault(entry.getKey(), position);
+            TablePart table = table(entry.getKey());
+            long end =
+                    table == null
+                            ? plan.ends().getOrDefault(entry.getKey(), position)
+                            : table.endOffset();
             cursors.add(new Cursor(entry.getKey(), position, Math.max(position, end)));
             offsets += Math.max(0, end - position);
         }
@@ -110,6 +120,15 @@ public final class Search implements AutoCloseable {
      * @return why the search cannot go on, or null
      */
     public @Nullable Rejected step(Findings findings) throws InterruptedException {
+        Rejected failure = searchNext(findings);
+        return failure == null && snapshot != null && !snapshot.isIntact()
+                ? new Rejected(
+                        Rejection.LEADER_NOT_AVAILABLE,
+                        "the listing may be incomplete, because the gateway has no memory for the keys that changed meanwhile or a log was truncated: retry")
+                : failure;
+    }
+
+    private @Nullable Rejected searchNext(Findings findings) throws InterruptedException {
         try (Chunk chunk = ahead.next()) {
             Cursor cursor = chunk.cursor();
             return switch (chunk.answer().join()) {
@@ -191,8 +210,12 @@ public final class Search implements AutoCloseable {
     }
 
     private boolean counts(TopicPartition partition, BatchReader record) {
-        TablePart table = plan.tables().get(partition);
-        return table == null || table.latestOffset(record.key()) == record.offset();
+        TablePart table = table(partition);
+        return table == null || table.isCurrent(record.key(), record.offset());
+    }
+
+    private @Nullable TablePart table(TopicPartition partition) {
+        return snapshot == null ? null : snapshot.parts().get(partition);
     }
 
     /** The beginning of the log was deleted in the meantime, so the search goes on behind it. */
@@ -240,6 +263,9 @@ public final class Search implements AutoCloseable {
 
     @Override
     public void close() {
+        if (snapshot != null) {
+            snapshot.close();
+        }
         letGo();
         batches.close();
     }

@@ -16,7 +16,7 @@ import java.util.Map;
  * @param limit after how many matches it ends
  * @param bytesMax after about how many bytes of the log it ends
  * @param isolation what it sees of transactions
- * @param tables of partitions in which only the latest record of each key counts
+ * @param tables of one topic, to find only the latest record of each key. They replace the ends
  */
 public record SearchPlan(
         ResumeToken from,

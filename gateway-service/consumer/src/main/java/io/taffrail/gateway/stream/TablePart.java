@@ -1,6 +1,8 @@
 package io.taffrail.gateway.stream;
 
+import io.taffrail.gateway.link.TopicPartition;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,12 +11,29 @@ import org.jspecify.annotations.Nullable;
  */
 public interface TablePart {
 
-    /** No record has the key, or its latest one is a tombstone. */
+    /** No record has the key, or a tombstone has deleted it. */
     long NONE = -1;
 
     /** Every record before that offset is in the table; newer ones may be. */
     long endOffset();
 
-    /** The offset of the key's latest record, or {@link #NONE}. */
+    /** The offset of the key's latest record in this partition, or {@link #NONE}. */
     long latestOffset(@Nullable ByteBuffer key);
+
+    /** Whether the record is its key's latest in all partitions that were opened together. */
+    boolean isCurrent(@Nullable ByteBuffer key, long offset);
+
+    /** The present state of all partitions that were opened together. */
+    Snapshot snapshot();
+
+    /** Partitions that ignore later records. It holds memory for the keys that change. */
+    interface Snapshot extends AutoCloseable {
+        Map<TopicPartition, TablePart> parts();
+
+        /** False when keys may be missing: memory has run out, or a log was truncated. */
+        boolean isIntact();
+
+        @Override
+        void close();
+    }
 }

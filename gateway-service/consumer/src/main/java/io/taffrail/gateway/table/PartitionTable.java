@@ -1,8 +1,8 @@
 package io.taffrail.gateway.table;
 
 import io.taffrail.gateway.keys.IndexSpace;
-import io.taffrail.gateway.keys.KeyIndex;
 import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.table.LatestRecords.Entry;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.KeyHash;
@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The latest records of one partition, as far as it has been read. One thread reads, any thread
@@ -19,11 +21,15 @@ import java.util.function.LongPredicate;
 final class PartitionTable {
 
     private final LongPredicate hasRoom;
-    private final KeyIndex index;
+    private final IndexSpace space;
+    private final LatestRecords index;
+    private final List<Snapshot> snapshots = new ArrayList<>();
 
     private final List<Waiter> waiters = new ArrayList<>();
     private volatile long position;
     private volatile boolean isOver;
+    private boolean isComplete = true;
+    private long sweptOffset;
 
     private record Waiter(long offset, CompletableFuture<Boolean> reached) {}
 
@@ -31,57 +37,80 @@ final class PartitionTable {
      * @param hasRoom takes that much more memory, or less for a negative number, if there is any
      */
     PartitionTable(LongPredicate hasRoom, IndexSpace space) {
-        this.index = new KeyIndex(space);
+        this.index = new LatestRecords(hasRoom, space);
         this.hasRoom = hasRoom;
-        var _ = hasRoom.test(index.memoryBytes());
+        this.space = space;
     }
 
     /**
      * Takes in what comes next.
      *
+     * @param keepsTombstones whether other partitions may have records that a tombstone deletes
      * @return false when there is no memory for its keys
      */
-    synchronized boolean take(Read.Records records) throws CorruptBatchException {
+    synchronized boolean take(Read.Records records, boolean keepsTombstones)
+            throws CorruptBatchException {
         if (isOver) {
             return true;
         }
         boolean[] fits = {true};
-        records.forEach(record -> fits[0] = take(record));
+        isComplete = false;
+        records.forEach(record -> fits[0] = take(record, keepsTombstones));
+        isComplete = fits[0];
         if (fits[0]) {
             readUpTo(records.nextOffset());
         }
         return fits[0];
     }
 
-    private boolean take(BatchReader record) {
+    private boolean take(BatchReader record, boolean keepsTombstones) {
         ByteBuffer key = record.key();
         if (key == null) {
             return true;
         }
         KeyHash hash = KeyHash.of(key);
-        if (record.valueLength() < 0) {
-            index.remove(hash);
+        preserve(hash);
+        boolean isTombstone = record.valueLength() < 0;
+        if (isTombstone && !keepsTombstones) {
+            index.removeRecord(hash);
             return true;
         }
-        if (index.isFull() && !grow()) {
-            return false;
-        }
-        index.put(hash, record.offset());
-        return true;
+        return index.put(hash, new Entry(record.offset(), record.timestamp(), isTombstone));
     }
 
-    private boolean grow() {
-        long before = index.memoryBytes();
-        return hasRoom.test(index.grownBytes()) && index.grow() && hasRoom.test(-before);
+    /** Call before the key's entry changes. */
+    private void preserve(KeyHash key) {
+        Entry before = snapshots.isEmpty() ? null : index.get(key);
+        if (before != null) {
+            snapshots.forEach(snapshot -> snapshot.preserve(key, before));
+        }
+    }
+
+    /**
+     * Removes unneeded tombstones that were read before the previous call. Newer ones may delete a
+     * record that another partition is about to read.
+     */
+    synchronized void removeTombstones(Predicate<KeyHash> isNeeded) {
+        if (!isOver) {
+            index.removeTombstones(
+                    sweptOffset,
+                    key -> {
+                        if (isNeeded.test(key)) {
+                            return false;
+                        }
+                        preserve(key);
+                        return true;
+                    });
+            sweptOffset = position;
+        }
     }
 
     /** The log does not have the position, and is read on from that offset. */
     synchronized void restartAt(long offset) {
         if (offset < position) {
             // What was read is not in the log any more.
-            long before = index.memoryBytes();
             index.clear();
-            var _ = hasRoom.test(index.memoryBytes() - before);
+            snapshots.forEach(snapshot -> snapshot.isIntact = false);
             position = offset;
         } else {
             readUpTo(offset);
@@ -138,8 +167,49 @@ final class PartitionTable {
         return index.size();
     }
 
-    /** The offset of the key's latest record, or {@link KeyIndex#NONE}. */
-    synchronized long latestOffset(KeyHash key) {
+    /** The key's latest record or tombstone, or null. */
+    synchronized @Nullable Entry latest(KeyHash key) {
         return index.get(key);
+    }
+
+    synchronized Snapshot snapshot() {
+        var snapshot = new Snapshot();
+        snapshots.add(snapshot);
+        return snapshot;
+    }
+
+    /** The table at one position: it keeps the entries that later records replace. */
+    final class Snapshot {
+        private final long endOffset = position;
+        private final LatestRecords replaced = new LatestRecords(hasRoom, space);
+        private volatile boolean isIntact = isComplete;
+
+        long endOffset() {
+            return endOffset;
+        }
+
+        boolean isIntact() {
+            return isIntact;
+        }
+
+        private void preserve(KeyHash key, Entry entry) {
+            if (isIntact && entry.offset() < endOffset) {
+                isIntact = replaced.put(key, entry);
+            }
+        }
+
+        @Nullable Entry latest(KeyHash key) {
+            synchronized (PartitionTable.this) {
+                Entry entry = index.get(key);
+                return entry != null && entry.offset() < endOffset ? entry : replaced.get(key);
+            }
+        }
+
+        void close() {
+            synchronized (PartitionTable.this) {
+                snapshots.remove(this);
+                replaced.clear();
+            }
+        }
     }
 }

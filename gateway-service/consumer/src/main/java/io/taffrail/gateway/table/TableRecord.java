@@ -21,7 +21,8 @@ public record TableRecord(
 
     static final Comparator<TableRecord> BY_TIME =
             Comparator.comparingLong(TableRecord::timestampMs)
-                    .thenComparingLong(TableRecord::offset);
+                    .thenComparingLong(TableRecord::offset)
+                    .thenComparingInt(record -> record.partition().partition());
 
     public RecordTag tag() {
         return new RecordTag(topicId, partition.partition(), offset);

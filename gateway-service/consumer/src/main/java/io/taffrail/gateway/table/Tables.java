@@ -274,7 +274,7 @@ public final class Tables implements TableSource, AutoCloseable {
         public String bound() {
             return "the tables of this gateway may take "
                     + memory.bytesMax()
-                    + " bytes, about 40 for each key: "
+                    + " bytes, about 50 for each key: "
                     + space.remedy();
         }
 

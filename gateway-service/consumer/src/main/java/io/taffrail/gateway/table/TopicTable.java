@@ -14,7 +14,6 @@ import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.KeyHash;
-import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +31,7 @@ final class TopicTable {
     private static final int REFUSED_TICKS = 30;
 
     private static final int IDLE_TICKS_MAX = 300;
+    private static final int SWEEP_TICKS = 60;
 
     /** So many offsets are read in a fraction of a second. */
     private static final long SHORT_BACKLOG = 100_000;
@@ -41,6 +41,7 @@ final class TopicTable {
 
     private final UUID topicId;
     private final String topic;
+    private final Supplier<List<TopicPartition>> all;
     private final Room room;
     private final Clock clock;
     private final Scheduler scheduler;
@@ -55,6 +56,8 @@ final class TopicTable {
     private volatile boolean isUsed = true;
     private volatile int idleTicks;
 
+    private volatile boolean isSweeping;
+    private int ticks;
     private long heldBytes;
     private boolean isClosed;
 
@@ -86,6 +89,7 @@ final class TopicTable {
             Scheduler scheduler) {
         this.topicId = topic.id();
         this.topic = topic.name();
+        this.all = all;
         this.room = room;
         this.clock = clock;
         this.scheduler = scheduler;
@@ -119,13 +123,18 @@ final class TopicTable {
 
     void take(Read.Records records) {
         try {
-            if (!partition(records.partition()).take(records) && !isEnded()) {
+            boolean keepsTombstones = hasSeveralPartitions();
+            if (!partition(records.partition()).take(records, keepsTombstones) && !isEnded()) {
                 isTooLarge = true;
                 fail(tooManyKeys());
             }
         } catch (CorruptBatchException e) {
             fail(Read.corrupt(e));
         }
+    }
+
+    private boolean hasSeveralPartitions() {
+        return partitions.size() > 1 || all.get().size() > 1;
     }
 
     private Rejected tooManyKeys() {
@@ -186,7 +195,30 @@ final class TopicTable {
     boolean tick() {
         idleTicks = isUsed && !isTooLarge ? 0 : idleTicks + 1;
         isUsed = false;
+        if (++ticks % SWEEP_TICKS == 0 && isLoaded && !isSweeping) {
+            isSweeping = true;
+            scheduler.execute(this::sweep);
+        }
         return idleTicks >= (isTooLarge ? REFUSED_TICKS : IDLE_TICKS_MAX);
+    }
+
+    /** Removes tombstones that delete nothing. One at a time, since it locks two partitions. */
+    private void sweep() {
+        partitions.values().forEach(partition -> partition.removeTombstones(this::hasRecord));
+        isSweeping = false;
+    }
+
+    private boolean hasRecord(KeyHash key) {
+        return partitions.values().stream()
+                .map(partition -> partition.latest(key))
+                .anyMatch(entry -> entry != null && !entry.isTombstone());
+    }
+
+    private void markUsed() {
+        // A read is cheaper than a write, and this runs for every record.
+        if (!isUsed) {
+            isUsed = true;
+        }
     }
 
     int idleTicks() {
@@ -285,17 +317,17 @@ final class TopicTable {
         if (why != null) {
             return Answer.refused(why);
         }
-        Map<TopicPartition, TablePart> tables = new HashMap<>();
+        var view = new TableView(Math.max(1, until.size()), this::markUsed);
         for (TopicPartition each : wanted) {
             PartitionTable partition = partition(each);
             long position = partition.position();
             if (position < endOf(each, until)) {
                 return Answer.refused(notYet(until));
             }
-            tables.put(each, new UpTo(partition, position));
+            view.add(each, partition, position);
         }
         isLoaded |= wanted.containsAll(until.keySet());
-        return Answer.of(tables);
+        return Answer.of(view.parts());
     }
 
     private static long endOf(TopicPartition partition, Map<TopicPartition, Long> ends) {
@@ -312,30 +344,5 @@ final class TopicTable {
                         + " of "
                         + sum(until)
                         + " offsets so far: try again in a second");
-    }
-
-    /** One partition with all that is before an offset, which has been read. */
-    private final class UpTo implements TablePart {
-
-        private final PartitionTable partition;
-        private final long endOffset;
-
-        UpTo(PartitionTable partition, long endOffset) {
-            this.partition = partition;
-            this.endOffset = endOffset;
-        }
-
-        @Override
-        public long endOffset() {
-            return endOffset;
-        }
-
-        @Override
-        public long latestOffset(@Nullable ByteBuffer key) {
-            if (!isUsed) {
-                isUsed = true;
-            }
-            return key == null ? NONE : partition.latestOffset(KeyHash.of(key));
-        }
     }
 }

@@ -1,8 +1,10 @@
 package io.taffrail.gateway.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.keys.IndexSpace;
+import io.taffrail.gateway.keys.Murmur2;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.Isolation;
@@ -20,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -145,6 +148,73 @@ class TablesTest {
     }
 
     @Test
+    void aSnapshotIgnoresLaterRecordsAndReleasesItsMemory() {
+        cluster.addTopic("prices", 1);
+        for (int i = 0; i < 40; i++) {
+            write(FIRST, "k" + i, "old");
+        }
+        TablePart.Snapshot snapshot = open(FIRST).snapshot();
+        for (int i = 0; i < 80; i++) {
+            write(FIRST, "k" + i % 41, i % 3 == 0 ? null : "new");
+        }
+        open(FIRST);
+
+        TablePart before = snapshot.parts().get(FIRST);
+        for (int i = 0; i < 40; i++) {
+            assertThat(before.latestOffset(ByteBuffer.wrap(utf8("k" + i)))).isEqualTo(i);
+        }
+        assertThat(before.latestOffset(ByteBuffer.wrap(utf8("k40")))).isEqualTo(TablePart.NONE);
+        assertThat(snapshot.isIntact()).isTrue();
+        long takenBytes = tables.takenBytes();
+        snapshot.close();
+        assertThat(tables.takenBytes()).isLessThan(takenBytes);
+    }
+
+    @Test
+    void aSnapshotWithoutMemoryReportsItAndLeavesTheTableUsable() {
+        tables = tables(3_000, Scheduler.SYSTEM);
+        cluster.addTopic("prices", 1);
+        for (int i = 0; i < 18; i++) {
+            write(FIRST, "k" + i, "old");
+        }
+        try (TablePart.Snapshot snapshot = open(FIRST).snapshot()) {
+            for (int i = 0; i < 18; i++) {
+                write(FIRST, "k" + i, "new");
+            }
+
+            assertThat(latest(FIRST, "k17")).isEqualTo(35);
+            assertThat(snapshot.isIntact()).isFalse();
+        }
+    }
+
+    @Test
+    void onlyTombstonesThatDeleteARecordOfAnotherPartitionAreKept() {
+        cluster.addTopic("prices", 2);
+        TopicPartition usual = new TopicPartition("prices", Murmur2.partition(utf8("moved"), 2));
+        TopicPartition former = usual.equals(FIRST) ? SECOND : FIRST;
+        write(former, "moved", "old", 1_000);
+        write(usual, "moved", null, 2_000);
+        for (int i = 0; i < 200; i++) {
+            write(former, "gone" + i, null);
+        }
+        List<TopicPartition> both = List.of(FIRST, SECOND);
+        var _ = tables.open(both, Isolation.COMMITTED);
+        long takenBytes = tables.takenBytes();
+
+        await().until(() -> {
+            var _ = tables.open(both, Isolation.COMMITTED);
+            IntStream.range(0, 60).forEach(_ -> tables.tick());
+            return tables.takenBytes() < takenBytes / 2;
+        });
+
+        var parts =
+                (Answer.Given<Map<TopicPartition, TablePart>>)
+                        tables.open(both, Isolation.COMMITTED);
+        assertThat(parts.value().get(former).latestOffset(ByteBuffer.wrap(utf8("moved"))))
+                .isEqualTo(TablePart.NONE);
+    }
+
+    @Test
     void whatIsNotUsedGoes() {
         cluster.addTopic("prices", 1);
         write(FIRST, "a", "1");
@@ -175,8 +245,12 @@ class TablesTest {
     }
 
     private void write(TopicPartition partition, String key, @Nullable String value) {
+        write(partition, key, value, 1_000);
+    }
+
+    private void write(TopicPartition partition, String key, @Nullable String value, long timeMs) {
         var writer = new BatchWriter(Compression.NONE, 10_000);
-        writer.append(1_000, utf8(key), value == null ? null : utf8(value), List.of());
+        writer.append(timeMs, utf8(key), value == null ? null : utf8(value), List.of());
         cluster.produce(partition, writer.build(), Acks.ALL, 1_000).join();
     }
 

@@ -158,10 +158,12 @@ public final class CallerAccess {
         return scope == null ? null : rights.objection(scope, key);
     }
 
-    /** Why the caller may not read records with that key, beside the right to read, or null. */
+    /**
+     * Why the caller may not access records with that key, apart from its topic's ACLs, or null.
+     */
     public @Nullable Rejected objectionToKey(byte[] key) {
         TokenScope scope = shown.scope();
-        return scope == null || scope.hasKey(key) ? null : Refusals.ofKey(scope, "reads");
+        return scope == null || scope.hasKey(key) ? null : Refusals.ofKey(scope, "accesses");
     }
 
     /** Whether there is a limit to what the caller may use of it. */

@@ -3,36 +3,48 @@ package io.taffrail.gateway.keys;
 import io.taffrail.protocol.records.KeyHash;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.util.function.Predicate;
 
 /**
  * The offset of each key's latest record, by the key's hash. A slot has three numbers: the two
- * halves of the hash, and the offset plus one, which is 0 in an empty slot. A key is in the first
- * free slot from the place on that its hash gives. Pure; grows only when it is told to, so that its
- * owner can count the memory.
+ * halves of the hash, and the offset plus one, which is 0 in an empty slot. A fourth may be the
+ * timestamp. A key is in the first free slot from the place on that its hash gives. Pure; grows
+ * only when it is told to, so that its owner can count the memory.
  */
 public final class KeyIndex {
 
     public static final long NONE = -1;
 
-    private static final int SLOT = 3;
+    private static final int TIMESTAMP_AT = 3;
     private static final int SLOTS_FIRST = 16;
-    private static final int SLOTS_MAX = Integer.MAX_VALUE / SLOT - 8;
+    private static final int SLOTS_MAX = Integer.MAX_VALUE / (TIMESTAMP_AT + 1) - 8;
     private static final double FILLED_MAX = 0.8;
 
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
 
     private final IndexSpace space;
-    private MemorySegment slots = firstSlots();
+    private final int width;
+    private MemorySegment slots;
     private Runnable free = () -> {};
     private int slotCount = SLOTS_FIRST;
     private int size;
 
     public KeyIndex(IndexSpace space) {
-        this.space = space;
+        this(space, TIMESTAMP_AT);
     }
 
-    private static MemorySegment firstSlots() {
-        return MemorySegment.ofArray(new long[SLOT * SLOTS_FIRST]);
+    private KeyIndex(IndexSpace space, int width) {
+        this.space = space;
+        this.width = width;
+        this.slots = firstSlots();
+    }
+
+    public static KeyIndex withTimestamps(IndexSpace space) {
+        return new KeyIndex(space, TIMESTAMP_AT + 1);
+    }
+
+    private MemorySegment firstSlots() {
+        return MemorySegment.ofArray(new long[width * SLOTS_FIRST]);
     }
 
     /** How many keys it has. */
@@ -41,7 +53,7 @@ public final class KeyIndex {
     }
 
     public long memoryBytes() {
-        return (long) slotCount * SLOT * Long.BYTES;
+        return (long) slotCount * width * Long.BYTES;
     }
 
     /** Whether it has to grow before another key is put. */
@@ -55,7 +67,7 @@ public final class KeyIndex {
 
     /** What it takes after {@link #grow}, during which it takes both. */
     public long grownBytes() {
-        return (long) grownSlots() * SLOT * Long.BYTES;
+        return (long) grownSlots() * width * Long.BYTES;
     }
 
     private int grownSlots() {
@@ -72,7 +84,7 @@ public final class KeyIndex {
         int length = length();
         slotCount = grownSlots();
         slots = block.memory();
-        for (int at = 0; at < length; at += SLOT) {
+        for (int at = 0; at < length; at += width) {
             if (before.getAtIndex(LONG, at + 2) != 0) {
                 copy(
                         before,
@@ -106,7 +118,7 @@ public final class KeyIndex {
     }
 
     private int length() {
-        return SLOT * slotCount;
+        return width * slotCount;
     }
 
     private long slot(int index) {
@@ -114,7 +126,7 @@ public final class KeyIndex {
     }
 
     private void copy(MemorySegment source, int from, int to) {
-        for (int i = 0; i < SLOT; i++) {
+        for (int i = 0; i < width; i++) {
             slots.setAtIndex(LONG, to + i, source.getAtIndex(LONG, from + i));
         }
     }
@@ -134,6 +146,17 @@ public final class KeyIndex {
         slots.setAtIndex(LONG, at + 2, offset + 1);
     }
 
+    /** The same in an index with timestamps. */
+    public void put(KeyHash key, long offset, long timestampMs) {
+        put(key, offset);
+        slots.setAtIndex(LONG, find(key.high(), key.low()) + TIMESTAMP_AT, timestampMs);
+    }
+
+    /** Only for a key that is in an index with timestamps. */
+    public long timestampMs(KeyHash key) {
+        return slot(find(key.high(), key.low()) + TIMESTAMP_AT);
+    }
+
     /** Closes the gap, so that no search ends early. */
     public void remove(KeyHash key) {
         int at = find(key.high(), key.low());
@@ -144,13 +167,20 @@ public final class KeyIndex {
 
     /** Removes all keys whose offset is before that one. */
     public void removeBefore(long offset) {
+        removeBefore(offset, _ -> true);
+    }
+
+    /** The same for the keys that the predicate accepts. */
+    public void removeBefore(long offset, Predicate<KeyHash> isRemovable) {
         int at = 0;
         while (at < length()) {
             // What is moved into the gap is looked at next.
-            if (slot(at + 2) != 0 && slot(at + 2) - 1 < offset) {
+            if (slot(at + 2) != 0
+                    && slot(at + 2) - 1 < offset
+                    && isRemovable.test(new KeyHash(slot(at), slot(at + 1)))) {
                 removeAt(at);
             } else {
-                at += SLOT;
+                at += width;
             }
         }
     }
@@ -180,11 +210,11 @@ public final class KeyIndex {
     }
 
     private int home(long high) {
-        return SLOT * (int) Math.unsignedMultiplyHigh(high, slotCount);
+        return width * (int) Math.unsignedMultiplyHigh(high, slotCount);
     }
 
     private int after(int at) {
-        int next = at + SLOT;
+        int next = at + width;
         return next == length() ? 0 : next;
     }
 }

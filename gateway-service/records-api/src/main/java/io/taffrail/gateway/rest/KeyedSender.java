@@ -91,10 +91,9 @@ public final class KeyedSender {
     Places send(
             HttpCall call,
             RequestKey key,
-            TopicImage found,
+            TopicImage topic,
             RecordForm form,
             Supplier<List<NewRecord>> records) {
-        TopicImage topic = ReadEndpoint.orProblem(topics.refresh(found));
         return send(
                 call,
                 () -> key.finish(call.caller(), topic),

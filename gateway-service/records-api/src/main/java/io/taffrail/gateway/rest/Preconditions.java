@@ -3,7 +3,10 @@ package io.taffrail.gateway.rest;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.table.ConditionalWrite;
 import io.taffrail.gateway.table.RecordTag;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
@@ -108,5 +111,27 @@ record Preconditions(List<String> match, List<String> noneMatch) {
         }
         return new ProblemException(
                 new Problem(412, 412, "precondition-failed", "Precondition failed", detail, false));
+    }
+
+    static Problem problem(ConditionalWrite.Hidden hidden) {
+        return new Problem(
+                409,
+                409,
+                "open-transaction",
+                "Transaction open",
+                "a transaction that is still open hides the records of "
+                        + hidden.partition()
+                        + " from offset "
+                        + hidden.fromOffset()
+                        + " on, and the key may have a new one there: try again when the"
+                        + " transaction has ended",
+                true);
+    }
+
+    static Problem problem(Rejected rejected) {
+        return rejected.reason() == Rejection.UNSUPPORTED_VERSION
+                ? new Problem(
+                        501, 501, "not-implemented", "Not implemented", rejected.message(), false)
+                : Problem.of(rejected);
     }
 }

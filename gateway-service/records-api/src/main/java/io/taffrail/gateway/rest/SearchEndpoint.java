@@ -19,7 +19,6 @@ import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -128,15 +127,13 @@ final class SearchEndpoint {
             filter = filter.and(new RecordFilter(List.of(new Condition.KeyStartsWith(prefix))));
         }
         Isolation isolation = SubscribeQuery.isolation(call);
-        Map<TopicPartition, Long> ends = new HashMap<>();
-        tables.forEach((partition, table) -> ends.put(partition, table.endOffset()));
         ResumeToken positions =
                 ReadEndpoint.orProblem(
                         subscriptions.start(
                                 List.copyOf(tables.keySet()),
                                 SubscribeQuery.from(call, "earliest", services.clock().nowMs()),
                                 isolation));
-        return new SearchPlan(positions, ends, filter, limit, BYTES_MAX, isolation, tables);
+        return new SearchPlan(positions, Map.of(), filter, limit, BYTES_MAX, isolation, tables);
     }
 
     private HttpStreams.Room enterStream(HttpCall call) {

@@ -30,7 +30,6 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.wire.AppendCondition;
@@ -39,6 +38,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,17 +89,20 @@ final class TableWrites {
     private record Written(int partition, long offset, long timestampMs) {}
 
     void put(HttpCall call, String topic, String key) throws IOException, InterruptedException {
-        Write write = begin(call, topic, key);
+        Supplier<Write> write = begin(call, topic, key);
         try (Body body = bodies.read(call.request())) {
-            write.run(body.bytes());
+            write.get().run(body.bytes());
         }
     }
 
     void delete(HttpCall call, String topic, String key) throws IOException, InterruptedException {
-        begin(call, topic, key).run(null);
+        begin(call, topic, key).get().run(null);
     }
 
-    private Write begin(HttpCall call, String name, String keyText) {
+    /**
+     * Validates the request. The topic is read again later, since it may change during an upload.
+     */
+    private Supplier<Write> begin(HttpCall call, String name, String keyText) {
         CallerAccess caller = call.caller();
         call.require(Operation.WRITE, ResourceKind.TOPIC, name);
         Preconditions conditions = Preconditions.of(call);
@@ -140,7 +143,19 @@ final class TableWrites {
                             "the keys of topic " + name + " have a schema: leave out key_format"));
         }
         TableKeys key = TableKeys.of(call, name, keyText, schemas);
-        return new Write(call, topic, form, key, options, conditions);
+        // Before the lookup, whose outcome reveals whether the key exists.
+        Rejected objection = caller.objectionToKey(key.plain());
+        if (objection != null) {
+            throw new ProblemException(Problem.of(objection));
+        }
+        return () ->
+                new Write(
+                        call,
+                        ReadEndpoint.orProblem(topics.refresh(topic)),
+                        form,
+                        key,
+                        options,
+                        conditions);
     }
 
     /** One request. */
@@ -242,7 +257,7 @@ final class TableWrites {
                     switch (write.run().join()) {
                         case Answer.Given<Outcome>(Outcome given) -> given;
                         case Answer.Refused<Outcome>(Rejected why) ->
-                                throw new ProblemException(problem(why));
+                                throw new ProblemException(Preconditions.problem(why));
                     };
             switch (outcome) {
                 case ConditionalWrite.Written(var replaced, int partition, var at) ->
@@ -257,7 +272,8 @@ final class TableWrites {
                                         call,
                                         key.text(),
                                         latest == null ? null : latest.tag().ofRecord());
-                case ConditionalWrite.Hidden hidden -> throw new ProblemException(problem(hidden));
+                case ConditionalWrite.Hidden hidden ->
+                        throw new ProblemException(Preconditions.problem(hidden));
                 case ConditionalWrite.Contended() ->
                         throw new ProblemException(
                                 Problem.overloaded(
@@ -372,27 +388,5 @@ final class TableWrites {
             out.ascii("}\n");
             call.send(status, "application/json", out.array(), out.size());
         }
-    }
-
-    private static Problem problem(ConditionalWrite.Hidden hidden) {
-        return new Problem(
-                409,
-                409,
-                "open-transaction",
-                "Transaction open",
-                "a transaction that is still open hides the records of "
-                        + hidden.partition()
-                        + " from offset "
-                        + hidden.fromOffset()
-                        + " on, and the key may have a new one there: try again when the"
-                        + " transaction has ended",
-                true);
-    }
-
-    private static Problem problem(Rejected rejected) {
-        return rejected.reason() == Rejection.UNSUPPORTED_VERSION
-                ? new Problem(
-                        501, 501, "not-implemented", "Not implemented", rejected.message(), false)
-                : Problem.of(rejected);
     }
 }

@@ -162,6 +162,22 @@ class PageTokensTest {
 
         assertThat(send(token, "PUT", path + "/c1", "of c1").statusCode()).isEqualTo(201);
         assertThat(send(token, "PUT", path + "/c2", "theirs").statusCode()).isEqualTo(403);
+        for (String key : new String[] {"/c2", "/unused"}) {
+            assertThat(send(token, "DELETE", path + key, "").statusCode()).isEqualTo(403);
+            for (String condition : new String[] {"If-Match", "If-None-Match"}) {
+                var response =
+                        secured.send(
+                                "PUT",
+                                path + key,
+                                "x",
+                                "Authorization",
+                                "Bearer " + token,
+                                condition,
+                                "*");
+                assertThat(response.statusCode()).isEqualTo(403);
+                assertThat(response.headers().firstValue("ETag")).isEmpty();
+            }
+        }
         assertThat(send(token, "GET", path + "/c2", "").statusCode()).isEqualTo(403);
         assertThat(send(token, "GET", path, "").body()).contains("of c1").doesNotContain("of c2");
     }

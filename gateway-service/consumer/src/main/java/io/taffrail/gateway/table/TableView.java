@@ -1,0 +1,158 @@
+package io.taffrail.gateway.table;
+
+import io.taffrail.gateway.keys.Murmur2;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.stream.TablePart;
+import io.taffrail.gateway.table.LatestRecords.Entry;
+import io.taffrail.protocol.records.KeyHash;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The partitions of a topic that were opened together. A key can be in several of them, for example
+ * after partitions were added; timestamps then decide which record counts. Any thread.
+ */
+final class TableView {
+    private final int partitionCount;
+    private final Runnable onUse;
+    private final List<Part> parts = new ArrayList<>();
+
+    /**
+     * @param partitionCount of the topic
+     */
+    TableView(int partitionCount, Runnable onUse) {
+        this.partitionCount = partitionCount;
+        this.onUse = onUse;
+    }
+
+    /** Adds a partition that has been read up to the offset. Only before the view is shared. */
+    void add(TopicPartition partition, PartitionTable table, long endOffset) {
+        parts.add(new Part(partition, table, endOffset, table::latest));
+    }
+
+    Map<TopicPartition, TablePart> parts() {
+        Map<TopicPartition, TablePart> all = new HashMap<>();
+        parts.forEach(part -> all.put(part.partition, part));
+        return all;
+    }
+
+    private record Frozen(
+            Map<TopicPartition, TablePart> parts, List<PartitionTable.Snapshot> snapshots)
+            implements TablePart.Snapshot {
+        @Override
+        public boolean isIntact() {
+            return snapshots.stream().allMatch(PartitionTable.Snapshot::isIntact);
+        }
+
+        @Override
+        public void close() {
+            snapshots.forEach(PartitionTable.Snapshot::close);
+        }
+    }
+
+    private final class Part implements TablePart {
+        private final TopicPartition partition;
+        private final PartitionTable table;
+        private final long endOffset;
+        private final Function<KeyHash, @Nullable Entry> entries;
+
+        Part(
+                TopicPartition partition,
+                PartitionTable table,
+                long endOffset,
+                Function<KeyHash, @Nullable Entry> entries) {
+            this.partition = partition;
+            this.table = table;
+            this.endOffset = endOffset;
+            this.entries = entries;
+        }
+
+        @Override
+        public long endOffset() {
+            return endOffset;
+        }
+
+        @Override
+        public long latestOffset(@Nullable ByteBuffer key) {
+            Entry own = record(key);
+            return key == null || own == null || isSuperseded(key, own, false)
+                    ? NONE
+                    : own.offset();
+        }
+
+        @Override
+        public boolean isCurrent(@Nullable ByteBuffer key, long offset) {
+            Entry own = record(key);
+            return key != null
+                    && own != null
+                    && own.offset() == offset
+                    && !isSuperseded(key, own, true);
+        }
+
+        private @Nullable Entry record(@Nullable ByteBuffer key) {
+            onUse.run();
+            Entry entry = key == null ? null : entries.apply(KeyHash.of(key));
+            return entry == null || entry.isTombstone() ? null : entry;
+        }
+
+        /** Whether another partition has a newer tombstone, or if wanted a newer record. */
+        private boolean isSuperseded(ByteBuffer key, Entry own, boolean byRecordsToo) {
+            KeyHash hash = KeyHash.of(key);
+            for (Part part : parts) {
+                Entry other = part == this ? null : part.entries.apply(hash);
+                if (other == null) {
+                    continue;
+                }
+                boolean supersedes =
+                        other.isTombstone()
+                                ? other.timestampMs() > own.timestampMs()
+                                        && !isDefaultPartition(key)
+                                : byRecordsToo && isNewer(other, part, own);
+                if (supersedes) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        /** In the order of {@link TableRecord#BY_TIME}. */
+        private boolean isNewer(Entry other, Part of, Entry own) {
+            if (other.timestampMs() != own.timestampMs()) {
+                return other.timestampMs() > own.timestampMs();
+            }
+            return other.offset() != own.offset()
+                    ? other.offset() > own.offset()
+                    : of.partition.partition() > partition.partition();
+        }
+
+        /** A deleted key is created again there, and must be visible whatever its timestamp. */
+        private boolean isDefaultPartition(ByteBuffer key) {
+            byte[] bytes = new byte[key.remaining()];
+            key.get(key.position(), bytes);
+            return Murmur2.partition(bytes, partitionCount) == partition.partition();
+        }
+
+        @Override
+        public Snapshot snapshot() {
+            var view = new TableView(partitionCount, onUse);
+            List<PartitionTable.Snapshot> snapshots = new ArrayList<>();
+            for (Part part : parts) {
+                PartitionTable.Snapshot snapshot = part.table.snapshot();
+                snapshots.add(snapshot);
+                view.parts.add(
+                        view
+                        .new Part(
+                                part.partition,
+                                part.table,
+                                snapshot.endOffset(),
+                                snapshot::latest));
+            }
+            return new Frozen(view.parts(), snapshots);
+        }
+    }
+}
