@@ -85,10 +85,14 @@ final class HttpLoad {
                 () -> {
                     try (var http = new GatewayClient(gateways)) {
                         for (long number = 0; !isAbandoned; number++) {
-                            if (step.run(http, client, number) == Outcome.OK && isStopped) {
+                            Outcome outcome = step.run(http, client, number);
+                            if (outcome == Outcome.OK && isStopped) {
                                 return;
                             }
-                            http.switchGateway();
+                            // After a failure the client has switched already.
+                            if (outcome != Outcome.UNKNOWN) {
+                                http.switchGateway();
+                            }
                             LockSupport.parkNanos(PERIOD_NS);
                         }
                     }
