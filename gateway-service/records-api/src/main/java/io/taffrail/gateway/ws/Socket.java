@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Socket {
 
-    /** Above this many unsent bytes no input is read, since each command adds a reply. */
+    /** Above this many bytes of unsent replies no input is read, since commands add more. */
     static final int UNSENT_BYTES_MAX = 1024 * 1024;
 
     /**
@@ -135,6 +135,9 @@ public final class Socket {
     }
 
     private void tookRecords(int bytes) throws IOException {
+        if (bytes > 0) {
+            writer.endRecords();
+        }
         bytesSincePing += bytes;
         if (bytesSincePing >= PING_BYTES) {
             bytesSincePing = 0;
@@ -228,7 +231,7 @@ public final class Socket {
 
     /** Whether more input may be read. If not, the output is told when to resume. */
     synchronized boolean mayRead() {
-        isInputPaused = !isClosed && writer.unsentBytes() > UNSENT_BYTES_MAX;
+        isInputPaused = !isClosed && writer.unsentReplyBytes() > UNSENT_BYTES_MAX;
         return !isInputPaused;
     }
 

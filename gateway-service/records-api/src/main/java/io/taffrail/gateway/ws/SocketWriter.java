@@ -24,6 +24,7 @@ final class SocketWriter {
 
     private long acceptedBytes;
     private long writtenBytes;
+    private long recordsEnd;
     private @Nullable Deque<Awaited> awaited;
 
     private record Awaited(long writtenBytes, Runnable task) {}
@@ -41,6 +42,16 @@ final class SocketWriter {
     long unsentBytes() {
         Spool.Queue queue = unsent;
         return queue == null ? 0 : queue.size();
+    }
+
+    /** Notes that records end here. No more of them are accepted while any bytes are unsent. */
+    void endRecords() {
+        recordsEnd = acceptedBytes;
+    }
+
+    /** The unsent bytes that follow the last record. */
+    long unsentReplyBytes() {
+        return Math.min(unsentBytes(), acceptedBytes - recordsEnd);
     }
 
     /** Accepts all of the bytes. */
