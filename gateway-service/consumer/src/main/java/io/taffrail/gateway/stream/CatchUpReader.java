@@ -31,6 +31,18 @@ final class CatchUpReader {
     }
 
     /**
+     * The last chunk if it has the cursor's position and is still encoded, or null. Sending more of
+     * it takes no memory, so it need not wait behind the reads of other subscriptions.
+     */
+    @Nullable FetchedChunk encoded(Subscription.Cursor cursor, Encoding encoding) {
+        FetchedChunk known = last.get();
+        if (known == null || !known.covers(cursor.partition(), cursor.position())) {
+            return null;
+        }
+        return known.cached(encoding) == null ? null : known;
+    }
+
+    /**
      * Reads at an offset that the ring does not have, so a leader that returns nothing must be
      * retried.
      */
@@ -40,6 +52,10 @@ final class CatchUpReader {
             return Answer.of(known);
         }
         Read rest = known == null ? null : known.rest(partition, offset);
+        if (rest != null) {
+            // Without a fetch to wait for, a long batch would keep other requests off this CPU.
+            Thread.yield();
+        }
         return switch (rest == null ? fetch(partition, offset) : rest) {
             case Read.Records records -> {
                 FetchedChunk chunk = FetchedChunk.of(records, schemas);

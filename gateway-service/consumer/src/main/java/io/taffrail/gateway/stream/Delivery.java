@@ -46,6 +46,9 @@ final class Delivery {
 
     /** Sends the records of the chunk from the cursor on. The rest waits for another round. */
     void send(Cursor cursor, FetchedChunk fetched) throws IOException, CorruptBatchException {
+        if (isStopped.getAsBoolean()) {
+            return;
+        }
         Encoding encoding = options.encoding();
         boolean isStored = encoding.framing() == Framing.BATCHES;
         FetchedChunk chunk = isStored ? fetched.toBatchEnd() : fetched;

@@ -298,7 +298,8 @@ public final class SubscriptionRunner {
                 }
             }
         }
-        return sendAlone(cursor);
+        FetchedChunk encoded = catchUpReader.encoded(cursor, options.encoding());
+        return encoded == null ? sendAlone(cursor) : send(cursor, encoded);
     }
 
     /**
