@@ -127,6 +127,29 @@ class StreamMembersTest {
     }
 
     @Test
+    void noFrameCommitsPastATransactionThatWasRejected() throws Exception {
+        create("failing", 1, 9);
+        create("failing-out", 1, 0);
+        String frame =
+                "{\"type\":\"transaction\",\"records\":[{\"topic\":\"failing-out\",\"partition\":%d,\"value\":1}],"
+                        + "\"offsets\":{\"failing\":[{\"topic\":\"failing\",\"partition\":0,\"offset\":%d}]}}";
+        try (var socket = new Client("/topics/failing/ws?group=failing&ack=manual&from=earliest")) {
+            socket.next("assigned");
+            socket.send(frame.formatted(0, 1));
+            socket.send(ack("failing", 3));
+            socket.send(frame.formatted(4, 4));
+            socket.send(ack("failing", 6));
+            socket.next("error");
+            socket.next("error");
+            socket.send(frame.formatted(0, 7));
+            assertThat(socket.next("error")).contains("offset 4 of failing-0 has failed");
+        }
+        await().atMost(SOON).until(() -> members("failing") == 0);
+        assertThat(committed("failing")).isEqualTo(4);
+        assertThat(get("/topics/failing-out/records").body()).containsOnlyOnce("\"offset\":");
+    }
+
+    @Test
     void aSeekMovesOnlyThePartitionsThatItNames() throws Exception {
         create("sought", 3, 4);
         try (var socket = new Client("/topics/sought/ws?batch=5&from=latest")) {
@@ -169,6 +192,10 @@ class StreamMembersTest {
         assertThat(get("/topics/again/records?from=" + token).statusCode()).isEqualTo(416);
         assertThat(get("/topics/again/records?search=1&from=" + token).statusCode()).isEqualTo(416);
         assertThat(get("/topics/again/records?from=again:0=2").body()).contains("\"offset\":2,");
+        try (var socket =
+                new Client("/topics/again/ws?group=again&on_reset=latest&from=" + token)) {
+            assertThat(socket.next("reset")).contains("\"from\":2,\"to\":6");
+        }
         try (var socket = new Client("/topics/again/ws?from=" + token)) {
             assertThat(socket.next("reset"))
                     .contains("\"reason\":\"topic_recreated\"", "\"from\":2,\"to\":0");

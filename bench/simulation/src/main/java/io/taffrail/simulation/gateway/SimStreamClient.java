@@ -139,7 +139,9 @@ final class SimStreamClient {
         }
 
         void read() {
-            if (isEnded || !gateway.process.isAlive() || run.happens(random, thinkMs / 5_000.0)) {
+            if (isEnded
+                    || !gateway.process.isAlive()
+                    || run.happens(random, isWaiting ? 0.03 : thinkMs / 5_000.0)) {
                 disconnect();
                 return;
             }
@@ -163,13 +165,15 @@ final class SimStreamClient {
         /** The gateway notices late, and writes into the network until then. */
         void disconnect() {
             gateway.process.after(
-                    random.nextInt(1_500) * MS,
+                    random.nextInt(random.nextBoolean() ? 1_500 : 1) * MS,
                     () -> {
                         isEnded = true;
                         connection.close();
                         stop.run();
                     });
-            later(random.nextInt(500), () -> new Session().connect());
+            later(
+                    random.nextInt(run.happens(random, 0.4) ? 5_000 : 500),
+                    () -> new Session().connect());
         }
 
         void process(Message.Received record) {

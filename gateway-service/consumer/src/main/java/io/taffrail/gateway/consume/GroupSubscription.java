@@ -8,6 +8,7 @@ import io.taffrail.gateway.link.GroupCalls.Committed;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.Credit;
+import io.taffrail.gateway.stream.OnReset;
 import io.taffrail.gateway.stream.RecordSink;
 import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.StartPosition;
@@ -22,9 +23,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,6 +53,7 @@ public final class GroupSubscription {
     private final MemberPartitions partitions = new MemberPartitions(true);
     private final Subscription subscription;
     private final Member member;
+    private final RecordSink receiver;
     private final DeliveredSink sink;
     private final SubscriptionRunner runner;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -78,6 +83,7 @@ public final class GroupSubscription {
         this.options = options;
         this.membership = membership;
         this.notices = notices;
+        this.receiver = sink;
         MetadataImage image = services.subscriptions().image();
         boolean isAutomatic = !membership.acknowledgesItself();
         this.subscription = Subscription.assigned(credit, options.recordsMax()).in(image);
@@ -97,6 +103,7 @@ public final class GroupSubscription {
                 new StartOffsets.Policy(
                         options.from(),
                         hasCursor,
+                        options.onReset(),
                         options.isolation(),
                         StartOffsets.Policy.createdAfter(image, options.topics()::contains));
         this.member =
@@ -179,14 +186,16 @@ public final class GroupSubscription {
         List<CompletableFuture<Answer<Committed>>> results = new ArrayList<>();
         lastOffsets.forEach((partition, last) -> {
             Mark now = partitions.position(partition);
-            if (now == null) {
-                results.add(
-                        CompletableFuture.completedFuture(
-                                Answer.refused(Member.notAssigned(partition))));
-            } else if (last < now.offset()) {
+            Rejected objection =
+                    now == null
+                            ? Member.notAssigned(partition)
+                            : partitions.objectionAfterFailure(now.at(last + 1));
+            if (objection != null) {
+                results.add(CompletableFuture.completedFuture(Answer.refused(objection)));
+            } else if (last < Objects.requireNonNull(now).offset()) {
                 marks.add(now.at(last + 1));
             } else {
-                results.add(acknowledgeUnsent(now, last));
+                results.add(ifWritten(partition, last, () -> commit(List.of(now.at(last + 1)))));
             }
         });
         CompletableFuture<Answer<Committed>> all = commit(marks);
@@ -199,8 +208,8 @@ public final class GroupSubscription {
     /**
      * The subscriber may have the record from an earlier connection, but not if it does not exist.
      */
-    private CompletableFuture<Answer<Committed>> acknowledgeUnsent(Mark now, long last) {
-        TopicPartition partition = now.lease().partition;
+    private <T> CompletableFuture<Answer<T>> ifWritten(
+            TopicPartition partition, long last, Supplier<CompletableFuture<Answer<T>>> next) {
         return services.subscriptions()
                 .fetches()
                 .reader(options.isolation())
@@ -208,7 +217,7 @@ public final class GroupSubscription {
                 .thenCompose(response ->
                         response.thenRequest(end ->
                                 last < end
-                                        ? commit(List.of(now.at(last + 1)))
+                                        ? next.get()
                                         : CompletableFuture.completedFuture(
                                                 Answer.refused(
                                                         Rejection.OFFSET_OUT_OF_RANGE,
@@ -218,7 +227,7 @@ public final class GroupSubscription {
                                                                 + partition
                                                                 + " has not been written yet (the next is "
                                                                 + end
-                                                                + "): acknowledge the offset of the last processed record"))));
+                                                                + "): give the offset of the last processed record"))));
     }
 
     private CompletableFuture<Answer<Committed>> commit(List<Mark> marks) {
@@ -231,6 +240,21 @@ public final class GroupSubscription {
      * only while it has the partitions.
      */
     public <T> CompletableFuture<Answer<T>> transact(
+            Map<TopicPartition, Long> nextOffsets,
+            Function<Committer, CompletableFuture<Answer<T>>> transaction) {
+        Function<Committer, CompletableFuture<Answer<T>>> checked = transaction;
+        for (var next : nextOffsets.entrySet()) {
+            Mark now = partitions.position(next.getKey());
+            if (now != null && next.getValue() > now.offset()) {
+                var inner = checked;
+                checked =
+                        by -> ifWritten(next.getKey(), next.getValue() - 1, () -> inner.apply(by));
+            }
+        }
+        return run(nextOffsets, checked);
+    }
+
+    private <T> CompletableFuture<Answer<T>> run(
             Map<TopicPartition, Long> nextOffsets,
             Function<Committer, CompletableFuture<Answer<T>>> transaction) {
         var result = new CompletableFuture<Answer<T>>();
@@ -274,7 +298,30 @@ public final class GroupSubscription {
     }
 
     /** Passes the member's events to the thread of the stream, in their order. */
-    private final class Streaming implements Member.Transport {
+    private final class Streaming implements Transport {
+        /**
+         * The client may still acknowledge records of a deleted topic, which look like the new
+         * one's.
+         */
+        @Override
+        public boolean accepts(TopicPartition partition, UUID topicId) {
+            Rejected objection = null;
+            if (partitions.replacesDeleted(partition, topicId)) {
+                objection =
+                        new Rejected(
+                                Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                                "topic " + partition.topic() + " was deleted");
+            } else if (options.onReset() == OnReset.CLOSE
+                    && options.from() instanceof StartPosition.At at) {
+                objection =
+                        at.token().objection(partition.topic(), services.subscriptions().image());
+            }
+            if (objection != null) {
+                failed(objection);
+            }
+            return objection == null;
+        }
+
         @Override
         public void assigned(List<Mark> starts) {
             if (hasCursor) {
@@ -291,9 +338,26 @@ public final class GroupSubscription {
             }
             runner.tell(_ -> {
                 starts.forEach(sink::add);
+                starts.forEach(this::reportStaleCursor);
                 notices.assigned(
                         partitions(starts.stream().map(Mark::lease)), subscription.resumeToken());
             });
+        }
+
+        private void reportStaleCursor(Mark start) {
+            TopicPartition partition = start.lease().partition;
+            if (options.from() instanceof StartPosition.At at
+                    && !at.token().isOf(partition.topic(), start.lease().topicId)
+                    && !partitions.hasHeld(partition)) {
+                try {
+                    receiver.recreated(
+                            partition,
+                            at.nextOffsets().getOrDefault(partition, 0L),
+                            start.offset());
+                } catch (IOException gone) {
+                    runner.stop();
+                }
+            }
         }
 
         @Override

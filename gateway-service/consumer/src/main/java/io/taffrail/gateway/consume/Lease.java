@@ -36,6 +36,11 @@ final class Lease {
 
     long acknowledged = UNKNOWN;
 
+    /** The offset of the last transaction that was committed, and of the lowest that has failed. */
+    long transacted = UNKNOWN;
+
+    long failed = UNKNOWN;
+
     /** The offset that the group should have. */
     long target = UNKNOWN;
 

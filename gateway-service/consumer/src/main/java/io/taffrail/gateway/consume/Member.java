@@ -50,20 +50,6 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
     private boolean isLocating;
     private boolean isLeaving;
 
-    /** Sends records to the client. Called on the loop, which must not be blocked. */
-    interface Transport {
-        /** These are to be read from their marks, which the group has committed. */
-        void assigned(List<Mark> starts);
-
-        /** These are not to be read any more; it reports each as stopped. */
-        void revoked(List<Lease> leases);
-
-        /** These have no committed offset, and the client has asked for no other start. */
-        void needsPosition(List<TopicPartition> partitions);
-
-        void failed(Rejected why);
-    }
-
     private static final class Revocation {
         final List<Lease> leases;
         final CompletableFuture<Void> released = new CompletableFuture<>();
@@ -233,7 +219,7 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
             if (topicId == null && topic != null) {
                 topicId = topic.id();
             }
-            if (!isLeaving && topicId != null) {
+            if (!isLeaving && topicId != null && transport.accepts(partition, topicId)) {
                 partitions.assign(partition, topicId);
             }
         }
@@ -372,18 +358,14 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
                                 }));
     }
 
-    /** The coordinator may reject the commits of a consumer that is not a member. */
-    private boolean commitsStart() {
-        return membership != null;
-    }
-
     private void take(List<Start> found) {
         boolean isMissing = false;
         for (Start start : found) {
             Lease lease = start.lease();
             if (start.position() != Lease.UNKNOWN) {
                 announced.remove(lease);
-                partitions.locate(lease, start.position(), start.committed(), commitsStart());
+                // The coordinator may reject the commits of a consumer that is not a member.
+                partitions.locate(lease, start.position(), start.committed(), membership != null);
             } else {
                 isMissing |= withoutStart.add(lease);
             }

@@ -137,13 +137,26 @@ final class MemberCommits {
     }
 
     private void sendChosen(Request.Chosen chosen) {
+        List<Mark> held = held(chosen.offsets());
         Rejected objection = owner.objection(chosen.offsets().keySet());
+        for (Mark mark : held) {
+            if (partitions.isOfDeleted(mark)) {
+                objection =
+                        new Rejected(
+                                Rejection.ILLEGAL_GENERATION,
+                                "the topic of "
+                                        + mark.lease().partition
+                                        + " was deleted and created again, and offset "
+                                        + mark.offset()
+                                        + " has not been read from the new one: poll before you commit");
+            }
+        }
         if (objection != null) {
             respond(1, Answer.refused(objection));
             return;
         }
         send(
-                held(chosen.offsets()),
+                held,
                 chosen.offsets(),
                 chosen.notes(),
                 1,
@@ -175,7 +188,10 @@ final class MemberCommits {
         await(
                 services.calls().commit(owner.committer(), offsets, notes, topicIds),
                 response -> {
-                    Rejected why = response.<@Nullable Rejected>fold(_ -> null, failure -> failure);
+                    Rejected why =
+                            response instanceof Answer.Refused<Committed>(Rejected failure)
+                                    ? failure
+                                    : null;
                     if (why == null) {
                         held.forEach(onCommitted);
                     } else if (!isClosed && isRetriable(why)) {
@@ -191,6 +207,9 @@ final class MemberCommits {
         List<Mark> held = held(transaction.offsets());
         Rejected objection = owner.objection(transaction.offsets().keySet());
         for (Mark mark : held) {
+            if (objection == null && transaction.mustAdvance()) {
+                objection = partitions.objectionAfterFailure(mark);
+            }
             if (objection == null && transaction.mustAdvance() && partitions.isProcessed(mark)) {
                 objection =
                         new Rejected(
@@ -213,6 +232,8 @@ final class MemberCommits {
                     if (response instanceof Answer.Given<Committed>) {
                         held.forEach(mark ->
                                 partitions.committedByTransaction(mark.lease(), mark.offset()));
+                    } else {
+                        held.forEach(partitions::transactionFailed);
                     }
                     respond(1, response);
                     owner.onCommitEnded(null);

@@ -3,11 +3,12 @@ package io.taffrail.gateway.consume;
 import io.taffrail.gateway.consume.Lease.Mark;
 import io.taffrail.gateway.consume.Lease.Phase;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -23,7 +24,10 @@ final class MemberPartitions {
             new TreeMap<>(
                     Comparator.comparing(TopicPartition::topic)
                             .thenComparingInt(TopicPartition::partition));
-    private final Set<TopicPartition> released = new HashSet<>();
+
+    /** The topic id of each partition's last lease that has ended. */
+    private final Map<TopicPartition, UUID> released = new HashMap<>();
+
     private final boolean commitsAcknowledged;
 
     /**
@@ -34,10 +38,26 @@ final class MemberPartitions {
     }
 
     synchronized void assign(TopicPartition partition, UUID topicId) {
-        Lease before = leases.put(partition, new Lease(partition, topicId));
+        Lease before = leases.get(partition);
         if (before != null) {
-            before.phase = Phase.RELEASED;
+            release(before);
         }
+        leases.put(partition, new Lease(partition, topicId));
+    }
+
+    synchronized boolean hasHeld(TopicPartition partition) {
+        return released.containsKey(partition);
+    }
+
+    /** Whether the client may still have records of a deleted topic of the same name. */
+    synchronized boolean replacesDeleted(TopicPartition partition, UUID topicId) {
+        return !released.getOrDefault(partition, topicId).equals(topicId);
+    }
+
+    /** Whether the offset can only be of the deleted topic that this one replaces. */
+    synchronized boolean isOfDeleted(Mark next) {
+        Lease lease = next.lease();
+        return replacesDeleted(lease.partition, lease.topicId) && next.offset() > lease.position;
     }
 
     synchronized @Nullable Lease find(TopicPartition partition) {
@@ -82,10 +102,20 @@ final class MemberPartitions {
         }
         startAt(lease, position);
         lease.committed = committed;
-        if (commitsFirst || commitsAcknowledged) {
-            lease.target = position;
+        lease.target = commitsAcknowledged ? committed : Lease.UNKNOWN;
+        lease.phase = Phase.READING;
+        if (position != committed) {
+            commitStart(lease, commitsFirst);
         }
-        lease.phase = commitsFirst && position != committed ? Phase.STARTING : Phase.READING;
+    }
+
+    private void commitStart(Lease lease, boolean waits) {
+        if (waits || commitsAcknowledged) {
+            lease.target = lease.position;
+        }
+        if (waits) {
+            lease.phase = Phase.STARTING;
+        }
     }
 
     private static void startAt(Lease lease, long position) {
@@ -110,6 +140,7 @@ final class MemberPartitions {
         lease.phase = Phase.READING;
         lease.isUsed = true;
         lease.seeks++;
+        lease.failed = Lease.UNKNOWN;
         lease.position = offset;
         lease.recordsEnd = offset;
         lease.acknowledged = Math.min(lease.acknowledged, offset);
@@ -235,17 +266,42 @@ final class MemberPartitions {
     }
 
     /**
-     * Whether a transaction with this offset would repeat work. Several may have the same offset,
-     * unless one of them can be a late one from an earlier assignment.
+     * Whether a transaction with this offset would repeat work. Several of one lease may have the
+     * same offset, unless one of them can be a late one from an earlier assignment.
      */
     synchronized boolean isProcessed(Mark next) {
         Lease lease = next.lease();
         return lease.phase == Phase.LOCATING
                 || next.offset() < lease.target
-                || next.offset() == lease.target && released.contains(lease.partition);
+                || next.offset() == lease.target
+                        && (next.offset() != lease.transacted || hasHeld(lease.partition));
+    }
+
+    /** Nothing after it is committed until it is repeated, acknowledged or sought. */
+    synchronized void transactionFailed(Mark next) {
+        Lease lease = next.lease();
+        lease.failed =
+                lease.failed > lease.acknowledged
+                        ? Math.min(lease.failed, next.offset())
+                        : next.offset();
+    }
+
+    /** Why the client may not commit that offset, which passes a failed transaction, or null. */
+    synchronized @Nullable Rejected objectionAfterFailure(Mark next) {
+        Lease lease = next.lease();
+        return lease.failed > lease.acknowledged && next.offset() > lease.failed
+                ? new Rejected(
+                        Rejection.INVALID_TXN_STATE,
+                        "the transaction for offset "
+                                + (lease.failed - 1)
+                                + " of "
+                                + lease.partition
+                                + " has failed, so no later offset is committed: repeat it, or acknowledge that offset to skip it")
+                : null;
     }
 
     synchronized void committedByTransaction(Lease lease, long offset) {
+        lease.transacted = offset;
         lease.acknowledged = Math.max(lease.acknowledged, offset);
         lease.target = Math.max(lease.target, offset);
         lease.committed = offset;
@@ -283,7 +339,8 @@ final class MemberPartitions {
     /** The partition may belong to another member from now on. */
     synchronized void release(Lease lease) {
         lease.phase = Phase.RELEASED;
-        leases.remove(lease.partition, lease);
-        released.add(lease.partition);
+        if (leases.remove(lease.partition, lease)) {
+            released.put(lease.partition, lease.topicId);
+        }
     }
 }

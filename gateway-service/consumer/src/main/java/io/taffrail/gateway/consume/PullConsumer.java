@@ -303,7 +303,7 @@ public final class PullConsumer {
      */
     public void commit(Map<TopicPartition, Long> nextOffsets, Map<TopicPartition, String> notes)
             throws InterruptedException {
-        awaitUntil(() -> sourceOrNone().holds(nextOffsets.keySet()), ASSIGNMENT_MS);
+        awaitUntil(() -> !sourceOrNone().awaits(nextOffsets.keySet()), ASSIGNMENT_MS);
         var response = sourceOrNone().commit(nextOffsets, notes);
         await(response);
         given(

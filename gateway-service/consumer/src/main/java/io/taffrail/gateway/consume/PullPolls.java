@@ -165,6 +165,8 @@ final class PullPolls {
                 ranges.forEach(range -> range.source().rewind(range.from()));
                 budget.giveBack(gathering.takenBytes());
             }
+            ranges.forEach(range -> range.source().pollEnded());
+            reader.rest();
         }
     }
 
@@ -178,6 +180,7 @@ final class PullPolls {
         });
         if (!ids.equals(topicIds)) {
             topicIds = ids;
+            reader.rest();
             reader = newReader();
         }
         return positions;

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.consume;
 
+import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.ReadCursor;
@@ -14,9 +15,11 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -29,6 +32,12 @@ final class PullReader {
 
     /** Small, since every partition may bring that much at once. */
     private static final int PROBE_BYTES = 64 * 1024;
+
+    /**
+     * What the probes of one poll may keep. A partition that brings more is fetched again in its
+     * turn.
+     */
+    private static final int KEPT_BYTES_MAX = 256 * 1024;
 
     private static final int FETCH_BYTES = 1024 * 1024;
     private static final int LONG_WAIT_MS_MAX = 5_000;
@@ -44,10 +53,14 @@ final class PullReader {
     private final LongSupplier nanoTime;
     private final Map<TopicPartition, Probe> probes = new HashMap<>();
     private final Map<TopicPartition, Long> quietSinceNs = new HashMap<>();
+    private final AtomicLong keepableBytes = new AtomicLong();
     private int turn;
 
-    /** A fetch in flight, or one whose answer was not used yet. */
-    private record Probe(long position, CompletableFuture<Read> answer) {}
+    /**
+     * A fetch in flight, or one whose answer was not used yet; empty when its records were not
+     * kept.
+     */
+    private record Probe(long position, CompletableFuture<Optional<Read>> answer) {}
 
     /**
      * @param schemas that the records may have
@@ -78,6 +91,7 @@ final class PullReader {
                 });
         long nowNs = nanoTime.getAsLong();
         quietSinceNs.values().removeIf(sinceNs -> nowNs - sinceNs >= RETRY_NS);
+        keepableBytes.set(KEPT_BYTES_MAX);
         List<Probe> prompt = new ArrayList<>();
         positions.forEach((partition, position) -> {
             if (!probes.containsKey(partition) && !quietSinceNs.containsKey(partition)) {
@@ -104,9 +118,30 @@ final class PullReader {
         var probe =
                 new Probe(
                         position,
-                        new ReadCursor(reader, partition, position).read(PROBE_BYTES, waitMs));
+                        new ReadCursor(reader, partition, position)
+                                .read(PROBE_BYTES, waitMs)
+                                .thenApply(this::keep));
         probes.put(partition, probe);
         return probe;
+    }
+
+    /** A fetch returns a whole batch, however little it asks for. */
+    private Optional<Read> keep(Read read) {
+        return read instanceof Read.Records records
+                        && keepableBytes.addAndGet(-records.fetched().batches().remaining()) < 0
+                ? Optional.empty()
+                : Optional.of(read);
+    }
+
+    /** The poll has ended. A consumer keeps no records between polls. */
+    void rest() {
+        keepableBytes.set(0);
+        probes.replaceAll((_, probe) ->
+                probe.answer().getNow(Optional.empty()).orElse(null) instanceof Read.Records
+                        ? new Probe(
+                                probe.position(),
+                                CompletableFuture.completedFuture(Optional.empty()))
+                        : probe);
     }
 
     private void awaitPrompt(List<Probe> prompt) throws InterruptedException {
@@ -136,7 +171,13 @@ final class PullReader {
             PullGathering gathering,
             Consumer<TopicPartition> onOutOfRange) {
         long position = probe.position();
-        Read read = probe.answer().join();
+        Read read =
+                probe.answer()
+                        .join()
+                        .orElseGet(() ->
+                                new ReadCursor(reader, partition, probe.position())
+                                        .read(FETCH_BYTES, 0)
+                                        .join());
         while (read instanceof Read.Records records) {
             Read rest;
             try {
@@ -179,8 +220,17 @@ final class PullReader {
         while (position < to) {
             Read read =
                     new ReadCursor(reader, partition, position).knowingEnd(to).next(FETCH_BYTES);
+            if (read instanceof Read.OutOfRange) {
+                Answer<Long> start = reader.offset(partition, PartitionReader.EARLIEST).join();
+                if (start instanceof Answer.Given<Long>(Long offset) && offset > position) {
+                    position = offset;
+                    continue;
+                }
+                start.accept(_ -> {}, why -> gathering.fail(partition, why));
+                return;
+            }
             if (!(read instanceof Read.Records records)) {
-                if (read instanceof Read.Failure failure && !(read instanceof Read.OutOfRange)) {
+                if (read instanceof Read.Failure failure) {
                     gathering.fail(partition, failure.why());
                 }
                 return;

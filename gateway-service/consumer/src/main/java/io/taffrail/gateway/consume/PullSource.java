@@ -6,11 +6,13 @@ import io.taffrail.gateway.consume.MemberCommits.Request;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.GroupCalls.Committed;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.stream.OnReset;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,13 +28,19 @@ import org.jspecify.annotations.Nullable;
  * The partitions of a pull consumer, from one subscription or assignment until the next. A poll
  * acknowledges what the polls before it have delivered. Any thread may use it.
  */
-final class PullSource implements Member.Transport {
+final class PullSource implements Transport {
     private final GroupServices services;
     private final String group;
     private final List<String> topics;
     private final Semaphore wake;
     private final MemberPartitions partitions;
     private final Member member;
+
+    /**
+     * Where the records begin that the present poll has gathered, and the client does not have yet.
+     */
+    private final Map<Lease, Mark> gathered = new HashMap<>();
+
     private volatile @Nullable PullRefused failure;
     private volatile List<TopicPartition> withoutPosition = List.of();
 
@@ -66,7 +74,8 @@ final class PullSource implements Member.Transport {
                         group,
                         topics,
                         partitions,
-                        new StartOffsets.Policy(from, false, options.isolation(), isNew),
+                        new StartOffsets.Policy(
+                                from, false, OnReset.EARLIEST, options.isolation(), isNew),
                         this);
         member.start();
     }
@@ -133,9 +142,9 @@ final class PullSource implements Member.Transport {
         return all;
     }
 
-    /** Whether it has these, or is about to. */
-    boolean holds(Collection<TopicPartition> wanted) {
-        return member.objection(wanted) == null;
+    /** Whether one of these may still be assigned for the first time. */
+    boolean awaits(Collection<TopicPartition> wanted) {
+        return member.objection(wanted) != null && wanted.stream().noneMatch(partitions::hasHeld);
     }
 
     /** Where to read next. */
@@ -163,12 +172,28 @@ final class PullSource implements Member.Transport {
      * Takes a piece that was read at the mark, unless its partition was revoked or sought
      * meanwhile.
      */
-    boolean deliver(Mark from, PullPiece piece) {
-        return !isRecreated(from.lease())
-                && partitions.deliver(
-                        from,
-                        piece.isEmpty() ? Lease.UNKNOWN : piece.nextOffset(),
-                        piece.nextOffset());
+    synchronized boolean deliver(Mark from, PullPiece piece) {
+        boolean isTaken =
+                !isRecreated(from.lease())
+                        && partitions.deliver(
+                                from,
+                                piece.isEmpty() ? Lease.UNKNOWN : piece.nextOffset(),
+                                piece.nextOffset());
+        if (isTaken && !piece.isEmpty()) {
+            gathered.putIfAbsent(from.lease(), from);
+        }
+        return isTaken;
+    }
+
+    synchronized void pollEnded() {
+        gathered.clear();
+    }
+
+    /** The positions after the records that polls have returned. */
+    private synchronized List<Mark> returned() {
+        return partitions.positions(lease -> lease.isUsed && !isRecreated(lease)).stream()
+                .map(mark -> gathered.getOrDefault(mark.lease(), mark))
+                .toList();
     }
 
     /** Whether the next poll would acknowledge what was delivered from the mark. */
@@ -201,15 +226,13 @@ final class PullSource implements Member.Transport {
     /** The next offset of each partition after everything that was delivered. */
     Map<TopicPartition, Long> delivered() {
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
-        partitions
-                .positions(lease -> lease.isUsed && !isRecreated(lease))
-                .forEach(mark -> offsets.put(mark.lease().partition, mark.offset()));
+        returned().forEach(mark -> offsets.put(mark.lease().partition, mark.offset()));
         return offsets;
     }
 
     /** The client has processed the last records. */
     void acknowledge() {
-        partitions.acknowledge(partitions.positions(lease -> lease.isUsed));
+        partitions.acknowledge(returned());
         member.commit();
     }
 

@@ -3,6 +3,7 @@ package io.taffrail.gateway.consume;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.stream.OnReset;
 import io.taffrail.gateway.stream.Positions;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -34,11 +35,13 @@ final class StartOffsets {
     /**
      * @param from where to start without a committed offset; null when the client must choose
      * @param prefersCursor whether the offsets of {@code from} override committed ones
+     * @param onReset where to start when {@code from} has offsets of a deleted topic
      * @param isNew whether a partition was created after the client subscribed
      */
     record Policy(
             @Nullable StartPosition from,
             boolean prefersCursor,
+            OnReset onReset,
             Isolation isolation,
             Predicate<Lease> isNew) {
         /** Tells the partitions that are created later from those of the topics as they are now. */
@@ -141,6 +144,11 @@ final class StartOffsets {
     /** All records of a new partition were written after the client asked for the latest ones. */
     private @Nullable StartPosition from(Lease lease) {
         StartPosition from = policy.from();
+        if (from instanceof StartPosition.At at
+                && policy.onReset() == OnReset.LATEST
+                && !at.token().isOf(lease.partition.topic(), lease.topicId)) {
+            return new StartPosition.Latest();
+        }
         boolean isWhole =
                 from instanceof StartPosition.At
                         || (from instanceof StartPosition.Latest

@@ -15,9 +15,7 @@ import io.taffrail.schema.format.Misfit;
 import io.taffrail.schema.format.RecordCodec.Unions;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +37,10 @@ public final class RecordEncoder {
     private static final byte[] CLOUD_EVENT = ascii(",\"event\":");
     private static final byte[] BASE64 = ascii("{\"base64\":\"");
     private static final byte[] NULL = ascii("null");
+
+    /** Further names of one record are written as they come, also when they repeat. */
+    private static final int GROUPED_NAMES_MAX = 10_000;
+
     private static final byte[] NO_BYTES = {};
 
     /** A control character takes six bytes in JSON. Above this size text may only double. */
@@ -217,10 +219,10 @@ public final class RecordEncoder {
 
     private void header(ByteBuffer name, @Nullable ByteBuffer value) {
         out.string(text(name)).raw((byte) ':');
-        headerValue(value);
+        headerValue(value, out);
     }
 
-    private void headerValue(@Nullable ByteBuffer value) {
+    private void headerValue(@Nullable ByteBuffer value, JsonBytes out) {
         // A header is text wherever it can be: "1" is the text that its sender wrote.
         if (value == null) {
             out.raw(NULL);
@@ -236,27 +238,33 @@ public final class RecordEncoder {
 
     /** Headers may repeat a name; JSON members must not, so such values stand in an array. */
     private void severalHeaders(BatchReader record) throws CorruptBatchException {
-        Map<String, List<@Nullable ByteBuffer>> byName = new LinkedHashMap<>();
-        record.forEachHeader((name, value) ->
-                byName.computeIfAbsent(text(name), _ -> new ArrayList<>()).add(value));
-        boolean isFirst = true;
-        for (var entry : byName.entrySet()) {
-            if (!isFirst) {
+        Map<String, HeaderValues> byName = new LinkedHashMap<>();
+        record.forEachHeader((name, value) -> {
+            String key = text(name);
+            if (byName.size() >= GROUPED_NAMES_MAX && !byName.containsKey(key)) {
+                header(name, value);
                 out.raw((byte) ',');
+                return;
             }
-            isFirst = false;
-            out.string(entry.getKey()).raw((byte) ':');
-            List<@Nullable ByteBuffer> values = entry.getValue();
-            if (values.size() == 1) {
-                headerValue(values.getFirst());
-            } else {
-                for (int i = 0; i < values.size(); i++) {
-                    out.raw((byte) (i == 0 ? '[' : ','));
-                    headerValue(values.get(i));
-                }
-                out.raw((byte) ']');
+            HeaderValues values = byName.computeIfAbsent(key, _ -> new HeaderValues());
+            if (values.count++ > 0) {
+                values.json.raw((byte) ',');
             }
+            headerValue(value, values.json);
+        });
+        String separator = "";
+        for (var entry : byName.entrySet()) {
+            HeaderValues values = entry.getValue();
+            out.ascii(separator).string(entry.getKey()).ascii(values.count > 1 ? ":[" : ":");
+            out.raw(values.json.array(), 0, values.json.size()).ascii(values.count > 1 ? "]" : "");
+            separator = ",";
         }
+    }
+
+    /** Kept as JSON, since an object for each header would take far more than the record. */
+    private static final class HeaderValues {
+        final JsonBytes json = new JsonBytes(48);
+        int count;
     }
 
     private static String text(ByteBuffer bytes) {

@@ -101,12 +101,25 @@ class MemberPartitionsTest {
     void aTransactionFromAnEarlierAssignmentCannotRepeatARecord() {
         Lease first = readingAt(5);
         assertThat(partitions.isProcessed(first.mark().at(4))).isTrue();
-        assertThat(partitions.isProcessed(first.mark().at(5))).isFalse();
+        assertThat(partitions.isProcessed(first.mark().at(5))).isTrue();
+        partitions.committedByTransaction(first, 6);
+        assertThat(partitions.isProcessed(first.mark().at(6))).isFalse();
 
         partitions.release(first);
         Lease second = readingAt(6);
         assertThat(partitions.isProcessed(second.mark().at(6))).isTrue();
         assertThat(partitions.isProcessed(second.mark().at(7))).isFalse();
+    }
+
+    @Test
+    void nothingPassesAFailedTransactionUntilItsOffsetIsAcknowledged() {
+        Lease lease = readingAt(10);
+        partitions.transactionFailed(lease.mark().at(12));
+
+        assertThat(partitions.objectionAfterFailure(lease.mark().at(13))).isNotNull();
+        assertThat(partitions.objectionAfterFailure(lease.mark().at(12))).isNull();
+        partitions.acknowledge(lease, 12);
+        assertThat(partitions.objectionAfterFailure(lease.mark().at(13))).isNull();
     }
 
     private Lease assign() {

@@ -11,10 +11,12 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
+import io.taffrail.protocol.records.RecordHeader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,6 +62,23 @@ class DecodedSizeTest {
             assertThat(size).isLessThan(chunk.recordCount() == 1 ? (int) chunk.heapBytes() : MB);
         }
         assertThat(offsets).isEqualTo(LongStream.range(1, 714).boxed().toList());
+    }
+
+    @Test
+    void everyOneOfVeryManyHeadersIsEncoded() throws Exception {
+        var writer = new BatchWriter(Compression.GZIP, MB);
+        writer.append(
+                1000,
+                null,
+                null,
+                IntStream.range(0, 12_000)
+                        .mapToObj(i ->
+                                new RecordHeader(i == 11_999 ? "n0" : "n" + i, new byte[] {'v'}))
+                        .toList());
+        cluster.produce(LOGS, writer.build(), Acks.ALL, 1000).join();
+
+        assertThat(line(0))
+                .contains("\"n0\":[\"v\",\"v\"]", "\"n9999\":\"v\"}", "\"n11998\":\"v\",");
     }
 
     @Test

@@ -266,9 +266,10 @@ final class OperationsSession implements Session {
                                             "only a member of a group can acknowledge: subscribe with a group")));
             return;
         }
-        subscription
-                .group()
-                .acknowledge(ack.lastOffsets())
+        GroupSubscription member = subscription.group();
+        transactions
+                .acknowledge(
+                        ack.lastOffsets().keySet(), () -> member.acknowledge(ack.lastOffsets()))
                 .thenAccept(answer -> {
                     switch (answer) {
                         case Answer.Given<Committed> _ ->

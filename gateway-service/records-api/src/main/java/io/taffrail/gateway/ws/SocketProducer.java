@@ -9,6 +9,7 @@ import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the records that a socket's frames bring. Owned by the thread of the socket's input. */
@@ -58,7 +59,14 @@ final class SocketProducer {
                         : Answer.refused(overQuota);
         switch (admitted) {
             case Answer.Refused<AtomicWrite>(Rejected why) ->
-                    replies().add(ServerFrames.error(command.id(), why));
+                    replies()
+                            .add(
+                                    members.write(
+                                                    command.asked(),
+                                                    _ ->
+                                                            CompletableFuture.completedFuture(
+                                                                    Answer.refused(why)))
+                                            .thenApply(_ -> ServerFrames.error(command.id(), why)));
             case Answer.Given<AtomicWrite>(AtomicWrite write) -> {
                 caller.uses(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
                 replies()

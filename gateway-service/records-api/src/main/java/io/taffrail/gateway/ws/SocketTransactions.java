@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,26 +53,46 @@ final class SocketTransactions {
         Set<TopicPartition> read = new HashSet<>();
         write.nextOffsets().values().forEach(offsets -> read.addAll(offsets.keySet()));
         var fenced = fenced(write, pool);
+        return inOrder(read, () -> fenced.apply(write));
+    }
+
+    /** An acknowledgement must not commit the records of transactions that have not ended. */
+    <T> CompletableFuture<Answer<T>> acknowledge(
+            Set<TopicPartition> partitions, Supplier<CompletableFuture<Answer<T>>> commit) {
+        if (last.isDone()) {
+            return commit.get();
+        }
+        var started =
+                last.thenApply(_ ->
+                        Collections.disjoint(failed, partitions)
+                                ? commit.get()
+                                : SocketTransactions.<T>afterFailure());
+        // Later frames need not wait for its commit.
+        last = started;
+        return started.thenCompose(result -> result);
+    }
+
+    private CompletableFuture<Answer<Places>> inOrder(
+            Set<TopicPartition> read, Supplier<CompletableFuture<Answer<Places>>> transaction) {
         if (last.isDone()) {
             failed.clear();
         }
         var result =
                 last.thenCompose(_ ->
                                 Collections.disjoint(failed, read)
-                                        ? fenced.apply(write)
-                                        : afterFailure())
+                                        ? transaction.get()
+                                        : SocketTransactions.<Places>afterFailure())
                         .whenComplete((response, _) ->
                                 response.accept(_ -> {}, _ -> failed.addAll(read)));
         last = result;
         return result;
     }
 
-    private static CompletableFuture<Answer<Places>> afterFailure() {
+    private static <T> CompletableFuture<Answer<T>> afterFailure() {
         return CompletableFuture.completedFuture(
                 Answer.refused(
                         Rejection.INVALID_TXN_STATE,
-                        "the transaction was not run, because an earlier one with an offset of the same"
-                                + " partition failed: repeat both in order"));
+                        "nothing was committed, because an earlier transaction with an offset of the same partition failed: repeat both in order"));
     }
 
     private Function<AtomicWrite, CompletableFuture<Answer<Places>>> fenced(

@@ -11,6 +11,7 @@ import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.gateway.link.TopicPartition;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,35 @@ class ConsumersTest {
     }
 
     @Test
+    void aRepeatedBatchHasTheRecordsThatWereNotDeletedMeanwhile() throws Exception {
+        gateway.cluster().addTopic("trimmed", 1);
+        http.produce("trimmed", "1", "2", "3", "4");
+        String path = http.subscribed("trimmed-group", "trimmed", "\"name\":\"c\"");
+        assertThat(values(http.get(path + "/records?timeout=10000&retry=1"))).hasSize(4);
+
+        gateway.cluster().deleteRecordsBefore(new TopicPartition("trimmed", 0), 1);
+
+        assertThat(values(http.get(path + "/records?retry=1"))).containsExactly(2, 3, 4);
+    }
+
+    @Test
+    void aCommitDoesNotIncludeWhatAWaitingPollHasGathered() throws Exception {
+        gateway.cluster().addTopic("gathered", 1);
+        http.produce("gathered", "1", "2");
+        String path =
+                http.subscribed(
+                        "gathered-group", "gathered", "\"name\":\"c\",\"fetch.min.bytes\":50000");
+        var poll = new FutureTask<>(() -> http.get(path + "/records?timeout=15000"));
+        Thread.ofVirtual().start(poll);
+        await().until(() -> http.post(path + "/offsets", "").body().contains("committed"));
+
+        http.ask("DELETE", path, "");
+
+        assertThat(poll.get().statusCode()).isEqualTo(404);
+        assertThat(gateway.groups().committed("gathered-group").values()).containsOnly(0L);
+    }
+
+    @Test
     void aLostAnswerIsGivenAgainByItsNumber() throws Exception {
         gateway.cluster().addTopic("lost", 1);
         http.produce("lost", "1", "2");
@@ -74,7 +104,7 @@ class ConsumersTest {
         var again = http.get(path + "/records?timeout=10000&retry=1");
         assertThat(again.body()).isEqualTo(first.body());
         assertThat(again.headers().firstValue("Kafka-Batch")).hasValue("1");
-        assertThat(gateway.groups().committed("lost-group")).isEmpty();
+        assertThat(gateway.groups().committed("lost-group").values()).containsOnly(0L);
         assertThat(values(http.get(path + "/records?timeout=10000&retry=2"))).containsExactly(3);
         await().untilAsserted(() ->
                 assertThat(gateway.groups().committed("lost-group"))
@@ -287,7 +317,7 @@ class ConsumersTest {
         // The client of one is still at work on both records, so neither may go to two.
         await().during(Duration.ofMillis(700))
                 .until(() -> !http.get(two + "/assignments").body().contains("partition\":"));
-        assertThat(gateway.groups().committed("moving-group")).isEmpty();
+        assertThat(gateway.groups().committed("moving-group").values()).containsOnly(0L);
         http.get(one + "/records?timeout=0");
         await().until(() -> http.get(two + "/assignments").body().contains("partition\":"));
         assertThat(gateway.groups().committed("moving-group"))

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a part of a topic as a search does that finds every record. */
 final class ScannedRecords implements RecordReader, Findings {
+    /** Each header becomes an object, which is far larger than its bytes. */
+    private static final int HEADERS_MAX = 100_000;
 
     /** Few fetched bytes may unpack to many. */
     private static final int PORTION_BYTES_MAX = 8 << 20;
@@ -86,6 +88,11 @@ final class ScannedRecords implements RecordReader, Findings {
 
     @Override
     public boolean add(BatchReader record) throws CorruptBatchException {
+        if (record.headerCount() > HEADERS_MAX) {
+            throw new CorruptBatchException(
+                    "the record at offset %d has %d headers, and a query reads at most %d: exclude its offset"
+                            .formatted(record.offset(), record.headerCount(), HEADERS_MAX));
+        }
         ByteBuffer value = record.value();
         ByteBuffer shown = values.text(value);
         byte[] key = bytes(keys.text(record.key()));
