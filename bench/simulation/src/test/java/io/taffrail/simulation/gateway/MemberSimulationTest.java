@@ -41,15 +41,7 @@ class MemberSimulationTest {
         "the offset of an open transaction is ignored, coordinator.group.offsets.OpenOffsets, isOpen, NOTHING, 154",
         "the start position is not committed, consume.MemberPartitions, commitStart, NOTHING, 360",
         "the commit for a closed connection wins over the cursor, stream.StartPosition$At, isResumed, NOTHING, 20",
-        "an id omits partitions that are not assigned yet, stream.Subscription, inherit, NOTHING, 152",
-        "a marker stays unacknowledged, consume.MemberPartitions, passGap, NOTHING, 0",
         "a repeated poll omits records, consume.PullSource, isRepeatable, NOTHING, 24",
-        "an automatic commit undoes an explicit one, consume.MemberPartitions, committedByClient, NOTHING, 96",
-        "a response that was not written is acknowledged, consume.PullPolls, unsent, NOTHING, 24",
-        "a transaction is not fenced, coordinator.group.consumer.CommitRules, judge, NOTHING, 58",
-        "a cursor applies to a recreated topic, stream.ResumeToken, isOf, TRUE, 89",
-        "a socket commits in a recreated topic, consume.MemberPartitions, replacesDeleted, NOTHING, 28",
-        "a REST consumer commits in a recreated topic, consume.MemberPartitions, isOfDeleted, NOTHING, 138",
     })
     void findsAPlantedBug(
             String what, String className, String method, Behaviour behaviour, long first)
@@ -59,6 +51,24 @@ class MemberSimulationTest {
                         new MutantLoader("gateway." + className, method, behaviour))
                 .among(seed -> seed >= first && Mode.of(seed) == Mode.of(first))
                 .mustFind(what, (int) first + 3_000);
+    }
+
+    @Tag("swarm")
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "an id omits partitions that are not assigned yet, stream.Subscription, inherit, NOTHING, 152",
+        "a marker stays unacknowledged, consume.MemberPartitions, passGap, NOTHING, 0",
+        "an automatic commit undoes an explicit one, consume.MemberPartitions, committedByClient, NOTHING, 96",
+        "a response that was not written is acknowledged, consume.PullPolls, unsent, NOTHING, 24",
+        "a transaction is not fenced, coordinator.group.consumer.CommitRules, judge, NOTHING, 58",
+        "a cursor applies to a recreated topic, stream.ResumeToken, isOf, TRUE, 89",
+        "a socket commits in a recreated topic, consume.MemberPartitions, replacesDeleted, NOTHING, 28",
+        "a REST consumer commits in a recreated topic, consume.MemberPartitions, isOfDeleted, NOTHING, 138",
+    })
+    void findsFurtherPlantedBugs(
+            String what, String className, String method, Behaviour behaviour, long first)
+            throws Exception {
+        findsAPlantedBug(what, className, method, behaviour, first);
     }
 
     private static void run(long first, int count) {

@@ -70,7 +70,7 @@ class DecodedSizeTest {
         writer.append(
                 1000,
                 null,
-                null,
+                new byte[0],
                 IntStream.range(0, 12_000)
                         .mapToObj(i ->
                                 new RecordHeader(i == 11_999 ? "n0" : "n" + i, new byte[] {'v'}))
