@@ -19,7 +19,10 @@ public final class Subscription {
     private final List<Cursor> cursors = new ArrayList<>();
     private final Credit credit;
     private final boolean isAssigned;
-    private final Map<String, String> shortTopicIds = new HashMap<>();
+
+    /** Immutable, which is far smaller for the single topic of an idle socket. */
+    private Map<String, String> shortTopicIds = Map.of();
+
     private List<Restart> restarts = List.of();
     private Map<TopicPartition, Long> inherited = Map.of();
     private boolean hasTopicIds;
@@ -103,8 +106,12 @@ public final class Subscription {
 
     private void bind(Cursor cursor, UUID topicId) {
         cursor.topicId = topicId;
-        if (hasTopicIds) {
-            shortTopicIds.put(cursor.partition.topic(), ResumeToken.shortId(topicId));
+        String topic = cursor.partition.topic();
+        String shortId = ResumeToken.shortId(topicId);
+        if (hasTopicIds && !shortId.equals(shortTopicIds.get(topic))) {
+            Map<String, String> all = new HashMap<>(shortTopicIds);
+            all.put(topic, shortId);
+            shortTopicIds = Map.copyOf(all);
         }
     }
 
@@ -115,7 +122,9 @@ public final class Subscription {
     public void inherit(ResumeToken earlier) {
         inherited = new HashMap<>(earlier.nextOffsets());
         inherited.keySet().removeIf(this::has);
-        earlier.topicIds().forEach(shortTopicIds::putIfAbsent);
+        Map<String, String> all = new HashMap<>(earlier.topicIds());
+        all.putAll(shortTopicIds);
+        shortTopicIds = Map.copyOf(all);
     }
 
     /** Replaces the positions in recreated topics; the subscriber is told first. */

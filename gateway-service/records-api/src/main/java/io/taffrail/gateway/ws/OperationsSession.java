@@ -43,10 +43,11 @@ final class OperationsSession implements Session {
     private final Command.@Nullable Subscribe first;
     private final ConcurrentHashMap<String, Running> running = new ConcurrentHashMap<>();
     private final LagStreams lags;
-    private final SocketTransactions transactions = new SocketTransactions(running.values());
+
     private final SocketProducer producer;
     private final NoticeQueue notices;
     private final SubscriptionNumbers numbers = new SubscriptionNumbers();
+    private @Nullable SocketTransactions transactions;
 
     /**
      * @param caller whose socket it is
@@ -116,7 +117,7 @@ final class OperationsSession implements Session {
             case Command.Seek seek -> seek(seek);
             case Command.Unsubscribe unsubscribe -> unsubscribe(unsubscribe.id());
             case Command.Produce produce -> producer.produce(produce);
-            case Command.Transact transact -> producer.transact(transact, transactions);
+            case Command.Transact transact -> producer.transact(transact, transactions());
             case Command.WatchLag watch -> {
                 if (hasRoomFor(watch.id())) {
                     lags.start(watch.id(), watch.group());
@@ -218,7 +219,7 @@ final class OperationsSession implements Session {
                                 credit,
                                 sink(command, number, options),
                                 notices(command.id()));
-        transactions.joined(group.group());
+        transactions().joined(group.group());
         if (isAnswered) {
             send(
                     ServerFrames.joining(
@@ -267,7 +268,7 @@ final class OperationsSession implements Session {
             return;
         }
         GroupSubscription member = subscription.group();
-        transactions
+        transactions()
                 .acknowledge(
                         ack.lastOffsets().keySet(), () -> member.acknowledge(ack.lastOffsets()))
                 .thenAccept(answer -> {
@@ -278,6 +279,14 @@ final class OperationsSession implements Session {
                                 notices.send(ServerFrames.error(ack.id(), refused.rejected()));
                     }
                 });
+    }
+
+    /** Made on demand, since most sockets only read. */
+    private SocketTransactions transactions() {
+        if (transactions == null) {
+            transactions = new SocketTransactions(running.values());
+        }
+        return transactions;
     }
 
     private boolean isUsed(int number) {
