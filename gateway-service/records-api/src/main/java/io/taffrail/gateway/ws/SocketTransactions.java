@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class SocketTransactions {
     private static final int GROUPS_MAX = 1_000;
+    private static final int WAITING_ACKS_MAX = 4_096;
 
     private final Collection<Running> running;
+    private final Semaphore waitingAcks = new Semaphore(WAITING_ACKS_MAX);
 
     /** A former member is not a client outside the group, whose commits are not fenced. */
     private final Set<String> joined = new HashSet<>();
@@ -56,8 +59,15 @@ final class SocketTransactions {
         return inOrder(read, () -> fenced.apply(write));
     }
 
-    /** An acknowledgement must not commit the records of transactions that have not ended. */
+    /** Blocks the socket's input while too many acknowledgements wait for their commits. */
     <T> CompletableFuture<Answer<T>> acknowledge(
+            Set<TopicPartition> partitions, Supplier<CompletableFuture<Answer<T>>> commit) {
+        waitingAcks.acquireUninterruptibly();
+        return afterTransactions(partitions, commit).whenComplete((_, _) -> waitingAcks.release());
+    }
+
+    /** An acknowledgement must not commit the records of transactions that have not ended. */
+    private <T> CompletableFuture<Answer<T>> afterTransactions(
             Set<TopicPartition> partitions, Supplier<CompletableFuture<Answer<T>>> commit) {
         if (last.isDone()) {
             return commit.get();
