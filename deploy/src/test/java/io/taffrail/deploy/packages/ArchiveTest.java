@@ -49,10 +49,11 @@ class ArchiveTest {
         }
     }
 
-    /** Without what differs from one run to the next: times, ports and the folder. */
+    /** Without what differs from one run to the next: times, topic ids, ports and the folder. */
     private static String timeless(String line) {
         return line.replaceAll("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z", "TIME")
                 .replaceAll("\\(\\d+\\.\\d s\\)", "(N s)")
+                .replaceAll("@[0-9a-f]{8}:", "@ID:")
                 .replaceAll("127\\.0\\.0\\.1:\\d+", "127.0.0.1:PORT")
                 .replaceAll("data in .*/data$", "data in DATA");
     }
