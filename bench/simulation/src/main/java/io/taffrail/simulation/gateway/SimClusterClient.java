@@ -156,8 +156,11 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
         int epoch = leaders.epochOf(partition);
         TopicImage topic = image.get().topic(partition.topic());
         if (topic == null) {
-            return CompletableFuture.completedFuture(
-                    Answer.refused(Rejection.UNKNOWN_TOPIC_OR_PARTITION, "no such topic"));
+            Rejection reason =
+                    image.get().clusterId().isEmpty()
+                            ? Rejection.LEADER_NOT_AVAILABLE
+                            : Rejection.UNKNOWN_TOPIC_OR_PARTITION;
+            return CompletableFuture.completedFuture(Answer.refused(reason, "no such topic"));
         }
         return leaders.toLeader(
                 partition,

@@ -33,6 +33,11 @@ final class Leaders {
         MetadataImage now = image.get();
         TopicImage topic = now.topic(key.topic());
         PartitionImage partition = topic == null ? null : topic.partition(key.partition());
+        if (topic == null && now.clusterId().isEmpty()) {
+            return Answer.refused(
+                    Rejection.LEADER_NOT_AVAILABLE,
+                    "the gateway has no metadata yet, so the leader of " + key + " is not known");
+        }
         if (topic == null || partition == null) {
             return Answer.refused(
                     Rejection.UNKNOWN_TOPIC_OR_PARTITION, "there is no partition " + key);
