@@ -38,6 +38,8 @@ class ResetTargetTest {
                                 new TopicPartition("orders", 1), 7L));
         assertThat(parse("orders:0=42,1=7")).isEqualTo(token);
         assertThat(parse("resume:orders:0=42,1=7")).isEqualTo(token);
+        assertThat(((ResetTarget.Given) parse("orders@00ab12cd:0=42")).topicIds())
+                .containsOnly(Map.entry("orders", "00ab12cd"));
     }
 
     @ParameterizedTest

@@ -49,12 +49,12 @@ class ByHandTest {
         assertThat(curl("'URL/topics/hand-two/records?from=earliest&limit=10'"))
                 .contains("\"key\":\"customer-1\",\"value\":{\"orderId\":1}")
                 .contains("\"offset\":3")
-                .contains("\"next\":\"hand-two:0=4\"");
+                .containsPattern("\"next\":\"hand-two@[0-9a-f]{8}:0=4\"");
         assertThat(
                         curl(
                                 "-N --max-time 2 'URL/topics/hand-two/sse' -H 'Last-Event-ID: hand-two:0=1'"))
                 .doesNotContain("\"orderId\"")
-                .contains("id: hand-two:0=2")
+                .containsPattern("id: hand-two@[0-9a-f]{8}:0=2")
                 .contains("\"offset\":1")
                 .contains("\"offset\":3");
     }
