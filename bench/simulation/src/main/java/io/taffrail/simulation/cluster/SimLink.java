@@ -111,7 +111,7 @@ public final class SimLink {
     }
 
     /** Everything up to now; true when the image has it and the listener was told. */
-    CompletableFuture<Boolean> refresh() {
+    public CompletableFuture<Boolean> refresh() {
         var refreshing = new CompletableFuture<Boolean>();
         int ofAttempt = attempt;
         this.<List<MetadataEntry>>ask(

@@ -25,6 +25,7 @@ import io.taffrail.protocol.api.TransactionPartitions.Claim;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.CommittedBatches;
 import io.taffrail.protocol.records.CommittedBatches.Aborted;
+import io.taffrail.simulation.cluster.SimLink;
 import io.taffrail.simulation.cluster.SimWorld;
 import io.taffrail.simulation.transaction.SimCalls;
 import io.taffrail.simulation.transaction.SimCoordinators;
@@ -47,18 +48,21 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
     private final SimCoordinators gateways;
     private final SimCalls calls;
     private final SimLeaders leaders;
+    private final SimLink link;
     private final Supplier<MetadataImage> image;
 
-    SimClusterClient(
-            SimWorld world,
-            SimCoordinators gateways,
-            SimCalls calls,
-            Supplier<MetadataImage> image) {
+    SimClusterClient(SimWorld world, SimCoordinators gateways, SimCalls calls, SimLink link) {
+        this.link = link;
+        this.image = link::image;
         this.world = world;
         this.gateways = gateways;
         this.calls = calls;
         this.leaders = new SimLeaders(world, calls, image);
-        this.image = image;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> refreshLeaders() {
+        return link.refresh();
     }
 
     @Override

@@ -79,7 +79,7 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
         var calls = new SimCalls(world, id, process);
         var clock = new SimClock(world.scheduler());
         var loop = new SimLoop(process, 10_000);
-        client = new SimClusterClient(world, coordinators, calls, link::image);
+        client = new SimClusterClient(world, coordinators, calls, link);
         // Short enough to end within a fault, with the outcome of a batch unknown.
         int deliveryMs = 500 + random.nextInt(3_000);
         // The gateway accepts timestamps that the brokers reject.

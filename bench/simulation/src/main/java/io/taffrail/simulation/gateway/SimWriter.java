@@ -147,7 +147,10 @@ final class SimWriter {
         var at = new TopicPartition(GatewaySimulation.TOPIC, partition);
         Function<SimGateway, CompletableFuture<Answer<Read>>> read =
                 gateway ->
-                        new ReadCursor(gateway.client, at, offset).read(1, 0).thenApply(Answer::of);
+                        new ReadCursor(gateway.client, at, offset)
+                                .confirmingEnd()
+                                .read(1, 0)
+                                .thenApply(Answer::of);
         Consumer<Read> check =
                 outcome -> {
                     if (!(outcome instanceof Read.Records

@@ -49,6 +49,11 @@ record IsolatedReader(PartitionReader reader, Isolation isolation) implements Pa
     }
 
     @Override
+    public CompletableFuture<Boolean> refreshLeaders() {
+        return reader.refreshLeaders();
+    }
+
+    @Override
     public Sleeper sleeper() {
         return reader.sleeper();
     }

@@ -80,6 +80,11 @@ public interface PartitionReader {
         return all;
     }
 
+    /** Asks the controller for the present leaders; false when it cannot be asked. */
+    default CompletableFuture<Boolean> refreshLeaders() {
+        return CompletableFuture.completedFuture(false);
+    }
+
     /** How blocking readers wait before they retry. */
     default Sleeper sleeper() {
         return Sleeper.SYSTEM;

@@ -23,6 +23,7 @@ public final class ReadCursor {
     private final TopicPartition partition;
     private long position;
     private long knownEndOffset;
+    private boolean confirmsEnd;
 
     public ReadCursor(PartitionReader reader, TopicPartition partition, long position) {
         this.reader = reader;
@@ -39,6 +40,15 @@ public final class ReadCursor {
         return this;
     }
 
+    /**
+     * Also confirms the leader before it reports the end, for a reader that takes it as "no
+     * record".
+     */
+    public ReadCursor confirmingEnd() {
+        confirmsEnd = true;
+        return this;
+    }
+
     /** The offset of the next read. */
     public long position() {
         return position;
@@ -49,6 +59,23 @@ public final class ReadCursor {
      * size.
      */
     public CompletableFuture<Read> read(int maxBytes, int maxWaitMs) {
+        return fetch(maxBytes, maxWaitMs)
+                .thenCompose(read -> {
+                    // A leader that has been replaced, and does not know yet, lacks the newest
+                    // records.
+                    if (read instanceof Read.OutOfRange
+                            || confirmsEnd && read instanceof Read.CaughtUp) {
+                        return reader.refreshLeaders()
+                                .thenCompose(isFresh ->
+                                        isFresh
+                                                ? fetch(maxBytes, 0)
+                                                : CompletableFuture.completedFuture(read));
+                    }
+                    return CompletableFuture.completedFuture(read);
+                });
+    }
+
+    private CompletableFuture<Read> fetch(int maxBytes, int maxWaitMs) {
         return reader.fetch(partition, position, maxBytes, maxWaitMs)
                 .thenApply(response -> response.<Read>fold(this::advance, Read::failure));
     }

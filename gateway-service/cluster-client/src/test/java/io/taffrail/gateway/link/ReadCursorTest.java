@@ -52,6 +52,38 @@ class ReadCursorTest {
     }
 
     @Test
+    void aRecordIsNotMissingWhileItsLeaderMayHaveBeenReplaced() {
+        var asked = new ArrayList<String>();
+        var replaced =
+                new PartitionReader() {
+                    @Override
+                    public CompletableFuture<Answer<Fetched>> fetch(
+                            TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
+                        return CompletableFuture.completedFuture(
+                                Answer.refused(
+                                        asked.isEmpty()
+                                                ? Rejection.OFFSET_OUT_OF_RANGE
+                                                : Rejection.LEADER_NOT_AVAILABLE,
+                                        "moved"));
+                    }
+
+                    @Override
+                    public CompletableFuture<Answer<Long>> offset(
+                            TopicPartition partition, long timestampMs) {
+                        throw new UnsupportedOperationException();
+                    }
+
+                    @Override
+                    public CompletableFuture<Boolean> refreshLeaders() {
+                        return CompletableFuture.completedFuture(asked.add("controller"));
+                    }
+                };
+
+        assertThat(new ReadCursor(replaced, new TopicPartition("moved", 0), 9).read(1, 0).join())
+                .isInstanceOf(Read.NotAvailable.class);
+    }
+
+    @Test
     void anEmptyResponseHasThreeMeanings() {
         assertThat(at(7, empty(7)).next(1)).isInstanceOf(Read.CaughtUp.class);
         assertThat(at(7, empty(-1)).next(1)).isInstanceOf(Read.NotAvailable.class);

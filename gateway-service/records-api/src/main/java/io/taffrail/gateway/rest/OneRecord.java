@@ -114,7 +114,9 @@ final class OneRecord {
             Encoding encoding,
             ReservedMemory heap)
             throws CorruptBatchException {
-        return switch (new ReadCursor(reader.of(isolation), partition, offset).next(FETCH_BYTES)) {
+        return switch (new ReadCursor(reader.of(isolation), partition, offset)
+                .confirmingEnd()
+                .next(FETCH_BYTES)) {
             case Read.CaughtUp _, Read.OutOfRange _ -> null;
             case Read.Failure failure -> throw new ProblemException(Problem.of(failure.why()));
             case Read.Records records -> {

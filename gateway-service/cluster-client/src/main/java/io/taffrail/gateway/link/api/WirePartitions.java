@@ -55,6 +55,7 @@ public final class WirePartitions
 
     private final NodeClient client;
     private final Leaders leaders;
+    private final NodeRequests requests;
     private final WireOffsets manyOffsets;
     private final WireDeletions deletions;
     private final WireConditions conditions;
@@ -62,11 +63,17 @@ public final class WirePartitions
 
     WirePartitions(NodeClient client, NodeRequests requests) {
         this.client = client;
+        this.requests = requests;
         this.leaders = new Leaders(requests::image);
         this.manyOffsets = new WireOffsets(client, leaders);
         this.deletions = new WireDeletions(requests, leaders);
         this.conditions = new WireConditions(client, leaders);
         this.fetches = new WireFetches(client, leaders, FIRST_FETCH_LANE, Clock.system());
+    }
+
+    @Override
+    public CompletableFuture<Boolean> refreshLeaders() {
+        return requests.link().refresh();
     }
 
     @Override
