@@ -46,7 +46,7 @@ class MixedLoadTest {
     private static final int MINUTES = Integer.getInteger("mixed.minutes", 10);
     private static final int SAMPLES = 30;
     private static final int MB = 1 << 20;
-    private static final int GROWTH_MB_MAX = 24;
+    private static final int GROWTH_MB_MAX = 16;
     private static final int WRITERS = 64;
 
     /** Longer than the gateway keeps a stalled client. */
