@@ -37,11 +37,12 @@ public record ConsoleStep(String command, String output) {
         return Pattern.compile(".*" + part(output).pattern() + ".*", Pattern.DOTALL);
     }
 
-    /** The text itself, where times differ and … may be anything. */
+    /** The text itself, where times and topic ids differ and … may be anything. */
     static Pattern part(String output) {
         String exact =
                 Pattern.quote(output)
                         .replaceAll("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z", "…")
+                        .replaceAll("@[0-9a-f]{8}:", "@…:")
                         .replace("…", "\\E.*?\\Q");
         return Pattern.compile(exact, Pattern.DOTALL);
     }
