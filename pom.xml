@@ -27,6 +27,7 @@
     <module>web-ui</module>
     <module>standalone</module>
     <module>cli</module>
+    <module>system-tests</module>
     <module>bench/simulation</module>
     <module>bench</module>
     <module>deploy</module>

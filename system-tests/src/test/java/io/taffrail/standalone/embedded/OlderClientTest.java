@@ -68,7 +68,7 @@ class OlderClientTest {
     }
 
     private static Path packed() throws IOException {
-        try (Stream<Path> files = Files.list(TARGET)) {
+        try (Stream<Path> files = Files.list(Path.of("../standalone/target").toAbsolutePath())) {
             return files.filter(file -> file.toString().endsWith("-embedded.jar"))
                     .max(Comparator.comparing(file -> file.toFile().lastModified()))
                     .orElseThrow(

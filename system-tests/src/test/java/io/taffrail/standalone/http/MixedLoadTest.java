@@ -1,11 +1,11 @@
-package io.taffrail.standalone.doors;
+package io.taffrail.standalone.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.standalone.NodeProcess;
 import io.taffrail.standalone.Program;
-import io.taffrail.standalone.doors.TopicReaders.Topic;
+import io.taffrail.standalone.http.TopicReaders.Topic;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -6,7 +6,7 @@ import io.taffrail.standalone.Node;
 import io.taffrail.standalone.Program;
 import io.taffrail.standalone.Standalone;
 import io.taffrail.standalone.TaffrailCommand;
-import io.taffrail.standalone.doors.ConsoleStep;
+import io.taffrail.standalone.http.ConsoleStep;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

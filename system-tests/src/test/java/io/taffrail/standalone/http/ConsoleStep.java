@@ -1,4 +1,4 @@
-package io.taffrail.standalone.doors;
+package io.taffrail.standalone.http;
 
 import java.util.ArrayList;
 import java.util.List;

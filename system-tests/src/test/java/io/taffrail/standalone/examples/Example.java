@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.taffrail.standalone.FreePorts;
 import io.taffrail.standalone.Node;
 import io.taffrail.standalone.Standalone;
-import io.taffrail.standalone.doors.ConsoleStep;
+import io.taffrail.standalone.http.ConsoleStep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

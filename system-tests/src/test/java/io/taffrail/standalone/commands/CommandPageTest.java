@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.taffrail.cli.Taffrail;
 import io.taffrail.standalone.Node;
 import io.taffrail.standalone.Standalone;
-import io.taffrail.standalone.doors.ConsoleStep;
+import io.taffrail.standalone.http.ConsoleStep;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;

@@ -1,4 +1,4 @@
-package io.taffrail.standalone.doors;
+package io.taffrail.standalone.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
