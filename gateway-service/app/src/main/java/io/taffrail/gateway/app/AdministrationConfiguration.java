@@ -28,6 +28,7 @@ import io.taffrail.gateway.rest.v3.Failures;
 import io.taffrail.gateway.rest.v3.GroupLagsController;
 import io.taffrail.gateway.rest.v3.GroupOffsetsController;
 import io.taffrail.gateway.rest.v3.GroupResets;
+import io.taffrail.gateway.rest.v3.LocalAlias;
 import io.taffrail.gateway.rest.v3.ManyTopicConfigsController;
 import io.taffrail.gateway.rest.v3.PartitionTransactionsController;
 import io.taffrail.gateway.rest.v3.PartitionsController;
@@ -50,6 +51,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.http.converter.HttpMessageConverters;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import org.springframework.web.servlet.handler.MappedInterceptor;
 
 /**
  * The controllers of the administration API. Spring makes the imported classes from their
@@ -117,6 +119,11 @@ class AdministrationConfiguration {
             MeterRegistry meters) {
         var series = new LagSeries(meters, config.lags().partitionsMax());
         return new LagRounds(groups, lags, time.clock(), config.lags(), series);
+    }
+
+    @Bean
+    MappedInterceptor localAlias(Cluster cluster) {
+        return new MappedInterceptor(new String[] {"/v3/clusters/**"}, new LocalAlias(cluster));
     }
 
     /** Before the readers that Spring has for any type. */

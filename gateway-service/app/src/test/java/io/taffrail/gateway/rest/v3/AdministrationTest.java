@@ -68,6 +68,14 @@ class AdministrationTest {
                 .contains("\"self\":\"https://localhost:" + gateway.port() + "/v3/");
     }
 
+    @ParameterizedTest
+    @CsvSource({"''", "/brokers", "/brokers/1", "/broker-configs", "/consumer-groups"})
+    void localIsAnAliasOfTheClusterId(String path) throws Exception {
+        HttpResponse<String> response = get("/v3/clusters/local" + path);
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.body()).isEqualTo(get(CLUSTER + path).body());
+    }
+
     @Test
     void anotherClusterIsNotFound() throws Exception {
         HttpResponse<String> answer = get("/v3/clusters/other/topics");
