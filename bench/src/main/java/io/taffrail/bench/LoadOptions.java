@@ -46,7 +46,8 @@ public final class LoadOptions {
         }
         int value = Integer.parseInt(text);
         if (value < 1) {
-            throw new IllegalArgumentException("--" + name + " " + value + " is below 1: raise it");
+            throw new IllegalArgumentException(
+                    "--" + name + " " + value + " is below the minimum of 1");
         }
         return value;
     }

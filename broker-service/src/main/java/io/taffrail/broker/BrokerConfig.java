@@ -49,13 +49,13 @@ public record BrokerConfig(
     public BrokerConfig {
         if (nodeId < 0 || nodeId >= GATEWAY_IDS_FROM) {
             throw new IllegalArgumentException(
-                    "node id " + nodeId + " is outside of 0 to 999, which are for brokers");
+                    "node id " + nodeId + " is outside the broker range 0 to 999");
         }
         FurtherListener.requireReachable("broker " + nodeId, advertisedHost);
         SettingsReview.require(properties);
         furtherListeners = List.copyOf(furtherListeners);
         if (logDirectories.isEmpty()) {
-            throw new IllegalArgumentException("there is no log directory: name at least one");
+            throw new IllegalArgumentException("no log directory is configured: set at least one");
         }
         if (loops < 1) {
             throw new IllegalArgumentException("loops is " + loops + ": use at least 1");

@@ -39,7 +39,7 @@ record BrokerLoops(Loop link, Loop isr, Loop schemas, List<Loop> partitions) {
                 MAILBOX_LIMIT,
                 clock,
                 failure -> {
-                    LOG.error("{} met a bug; this broker stops", name, failure);
+                    LOG.error("unexpected error in {}; shutting down this broker", name, failure);
                     OwnProcess.endBroken();
                 });
     }

@@ -48,7 +48,8 @@ final class ControlledShutdown {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("the controller did not let this broker go: stopping all the same");
+            LOG.warn(
+                    "the controller did not approve the controlled shutdown: shutting down anyway");
         }
     }
 

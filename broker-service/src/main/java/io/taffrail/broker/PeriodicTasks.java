@@ -96,7 +96,7 @@ final class PeriodicTasks {
             if (asOf != pausesTold) {
                 pausesTold = asOf;
                 LOG.warn(
-                        "this broker was paused: it acknowledges nothing until it knows the leaders");
+                        "this broker was paused: writes are not acknowledged until it has confirmed the partition leaders");
             }
             link.refresh()
                     .thenAccept(known -> {

@@ -67,7 +67,7 @@ final class Recovery {
         if (!opening.isEmpty()) {
             CompletableFuture.allOf(opening.toArray(CompletableFuture<?>[]::new))
                     .whenComplete((done, failure) ->
-                            LOG.info("after an unclean stop: {}", logs.recovered().describe()));
+                            LOG.info("after an unclean shutdown: {}", logs.recovered().describe()));
         }
     }
 }

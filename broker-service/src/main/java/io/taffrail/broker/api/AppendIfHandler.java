@@ -60,7 +60,7 @@ public final class AppendIfHandler implements ApiHandler {
                     refusal(
                             new Rejected(
                                     partitions.absence(request.topic(), request.partition()),
-                                    "partition %s-%d is not here"
+                                    "partition %s-%d is not on this broker"
                                             .formatted(request.topic(), request.partition()))));
             return;
         }
@@ -105,7 +105,7 @@ public final class AppendIfHandler implements ApiHandler {
         if (CoordinatedTopics.contains(partition.id().topic())) {
             return new Rejected(
                     Rejection.INVALID_TOPIC_EXCEPTION,
-                    "only the coordinator of " + partition.id() + " writes to it");
+                    "only the coordinator can write to " + partition.id());
         }
         return new BatchHeader().wrap(batch, 0).isTransactional()
                 ? new Rejected(

@@ -82,7 +82,7 @@ final class ProduceHandler implements ApiHandler {
             production.refuseAll(
                     new Rejected(
                             Rejection.INVALID_REQUIRED_ACKS,
-                            "acks is " + request.acks() + ": use -1 (all), 1 or 0"));
+                            "invalid acks value " + request.acks() + ": use -1 (all), 1 or 0"));
             return;
         }
         for (TopicProduceData topic : request.topicData()) {
@@ -125,9 +125,9 @@ final class ProduceHandler implements ApiHandler {
                     answer,
                     new Rejected(
                             Rejection.INVALID_TOPIC_EXCEPTION,
-                            "only the coordinator of "
+                            "only the coordinator can write to "
                                     + partition.id()
-                                    + " writes to it: commit offsets through their group instead"));
+                                    + ": commit offsets through the consumer group instead"));
             return;
         }
         boolean isTransactional = isTransactional(records);
@@ -192,10 +192,14 @@ final class ProduceHandler implements ApiHandler {
         return byId
                 ? new Rejected(
                         partitions.absence(Ids.java(topic.topicId()), index),
-                        "partition " + index + " of topic id " + topic.topicId() + " is not here")
+                        "partition "
+                                + index
+                                + " of topic id "
+                                + topic.topicId()
+                                + " is not on this broker")
                 : new Rejected(
                         partitions.absence(topic.name(), index),
-                        "partition " + topic.name() + "-" + index + " is not here");
+                        "partition " + topic.name() + "-" + index + " is not on this broker");
     }
 
     /** One request on its way: counts the parts that are not answered yet. */
@@ -264,7 +268,7 @@ final class ProduceHandler implements ApiHandler {
                 case Appended appended when appended.firstOffset() == Appended.FORGOTTEN ->
                         answer.setErrorCode(ErrorTable.code(Rejection.DUPLICATE_SEQUENCE_NUMBER))
                                 .setErrorMessage(
-                                        "the batch was appended before, and the log does not remember where")
+                                        "the batch is a duplicate, and its original offset is no longer known")
                                 .setLogStartOffset(appended.logStartOffset());
                 case Appended appended ->
                         answer.setBaseOffset(appended.firstOffset())

@@ -47,13 +47,15 @@ final class ProducedTransactions {
         if (CoordinatedTopics.contains(id.topic())) {
             return new Rejected(
                     Rejection.INVALID_TOPIC_EXCEPTION,
-                    "%s takes no transactional batch: its coordinators keep what belongs to open transactions as records of their own"
+                    ("%s does not accept transactional batches: its coordinators store the state of open"
+                                    + " transactions as their own records")
                             .formatted(id));
         }
         return transactionalId == null
                 ? new Rejected(
                         Rejection.INVALID_TXN_STATE,
-                        "a transactional batch came for %s, and the request names no transactional id: no coordinator could end its transaction"
+                        ("received a transactional batch for %s in a request without a transactional id: no"
+                                        + " coordinator could complete the transaction")
                                 .formatted(id))
                 : null;
     }

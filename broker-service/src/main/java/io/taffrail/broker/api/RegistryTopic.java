@@ -87,14 +87,14 @@ public final class RegistryTopic implements SchemaLog {
     private CompletableFuture<Bounds> ownBounds(UUID topicId, PartitionImage partition) {
         Partition here = own.apply(topicId);
         return here == null
-                ? failed(TOPIC + " is not here yet")
+                ? failed(TOPIC + " is not on this broker yet")
                 : here.open().thenApply(view -> boundsOf(view, topicId, partition));
     }
 
     private Bounds boundsOf(PartitionView view, UUID topicId, PartitionImage partition) {
         Errors standing = PartitionRead.standing(view, partition.leaderEpoch());
         if (standing != Errors.NONE || !view.isSettled()) {
-            throw new IllegalStateException("this broker begins to lead " + TOPIC);
+            throw new IllegalStateException("this broker is becoming the leader of " + TOPIC);
         }
         return new Bounds(
                 topicId,
@@ -144,7 +144,7 @@ public final class RegistryTopic implements SchemaLog {
         var answer = response.topics().getFirst().partitions().getFirst();
         if (answer.errorCode() != Errors.NONE.code()) {
             throw new IllegalStateException(
-                    "broker %d answers %s"
+                    "broker %d returned %s"
                             .formatted(leader.id(), Errors.forCode(answer.errorCode())));
         }
         return answer.offset();
@@ -167,7 +167,7 @@ public final class RegistryTopic implements SchemaLog {
         Partition here = own.apply(topicId);
         PartitionView view = here == null ? null : here.view();
         if (here == null || view == null) {
-            throw new IOException(TOPIC + " is not here any more");
+            throw new IOException(TOPIC + " is no longer on this broker");
         }
         try {
             if (view.log().readRecords(offset, BYTES_MAX, view.highWatermark(), true)
@@ -179,7 +179,7 @@ public final class RegistryTopic implements SchemaLog {
                     return batches.flip();
                 }
             }
-            throw new IOException("offset " + offset + " of " + TOPIC + " is not here");
+            throw new IOException("offset " + offset + " of " + TOPIC + " is not on this broker");
         } catch (DamagedLogException e) {
             here.onUnreadable(e);
             throw e;

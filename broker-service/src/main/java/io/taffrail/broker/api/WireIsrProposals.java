@@ -151,6 +151,6 @@ public final class WireIsrProposals implements IsrProposals {
         return new Outcome.Refused(
                 new Rejected(
                         reason == null ? Rejection.UNKNOWN_SERVER_ERROR : reason,
-                        "the controller answers " + Errors.forCode(partition.errorCode())));
+                        "the controller returned " + Errors.forCode(partition.errorCode())));
     }
 }

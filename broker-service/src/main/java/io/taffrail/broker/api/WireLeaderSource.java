@@ -121,7 +121,7 @@ public final class WireLeaderSource implements LeaderSource {
             return new LeaderAnswer.Refused(
                     new Rejected(
                             reason == null ? Rejection.UNKNOWN_SERVER_ERROR : reason,
-                            "the leader answers " + Errors.forCode(partition.errorCode())));
+                            "the leader returned " + Errors.forCode(partition.errorCode())));
         }
         if (FetchResponse.isDivergingEpoch(partition)) {
             var end = partition.divergingEpoch();

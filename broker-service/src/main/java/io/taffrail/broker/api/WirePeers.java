@@ -102,7 +102,7 @@ public final class WirePeers implements PeerRecords {
         NodeImage peer = image.get().node(brokerId);
         if (peer == null || !peer.isActive()) {
             return CompletableFuture.failedFuture(
-                    new IllegalStateException("broker " + brokerId + " is away"));
+                    new IllegalStateException("broker " + brokerId + " is unavailable"));
         }
         var asked =
                 new FetchPartition()
@@ -145,11 +145,11 @@ public final class WirePeers implements PeerRecords {
                     throw new Deleted(brokerId, partition.logStartOffset());
                 }
                 throw new IllegalStateException(
-                        "broker %d answers %s"
+                        "broker %d returned %s"
                                 .formatted(brokerId, Errors.forCode(partition.errorCode())));
             }
         }
         throw new IllegalStateException(
-                "broker %d answers %s".formatted(brokerId, Errors.forCode(response.errorCode())));
+                "broker %d returned %s".formatted(brokerId, Errors.forCode(response.errorCode())));
     }
 }

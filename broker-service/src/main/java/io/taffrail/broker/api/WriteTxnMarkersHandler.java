@@ -94,13 +94,14 @@ final class WriteTxnMarkersHandler implements ApiHandler {
         if (CoordinatedTopics.contains(topic)) {
             return refused(
                     Rejection.INVALID_REQUEST,
-                    "%s-%d has no markers: its coordinators end transactions there when they are asked to"
+                    ("%s-%d does not accept transaction markers: its coordinators complete transactions there on"
+                                    + " request")
                             .formatted(topic, index));
         }
         if (partition == null) {
             return refused(
                     partitions.absence(topic, index),
-                    "partition %s-%d is not here".formatted(topic, index));
+                    "partition %s-%d is not on this broker".formatted(topic, index));
         }
         boolean isOfNextEpoch = marker.transactionVersion() >= NEXT_EPOCH_FROM;
         ByteBuffer batch =
@@ -132,7 +133,7 @@ final class WriteTxnMarkersHandler implements ApiHandler {
                 // The answer has no place for the message.
                 refusals.note(topic, refused.rejected());
                 if (refused.rejected().reason() == Rejection.INVALID_REQUEST) {
-                    LOG.warn("refused a marker: {}", refused.rejected().message());
+                    LOG.warn("rejected a transaction marker: {}", refused.rejected().message());
                 }
                 answer.setErrorCode(ErrorTable.code(refused.rejected().reason()));
             }

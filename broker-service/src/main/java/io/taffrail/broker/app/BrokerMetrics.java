@@ -28,8 +28,8 @@ final class BrokerMetrics implements DiskObserver {
         this.registry = registry;
         this.requests = new RequestMeters(registry, SERVICE);
         this.appends =
-                timer("taffrail.append", "Time to check and write what producers sent for a log");
-        this.syncs = timer("taffrail.sync", "Time until a disk says that a log is on it");
+                timer("taffrail.append", "Time to validate and append produced records to a log");
+        this.syncs = timer("taffrail.sync", "Time to sync a log to disk");
     }
 
     private Timer timer(String name, String description) {
@@ -43,11 +43,11 @@ final class BrokerMetrics implements DiskObserver {
     void observe(BrokerNode node, int nodeId) {
         Build.register(registry, SERVICE, nodeId);
         Gauge.builder("taffrail.requests.held", node, BrokerNode::heldRequestBytes)
-                .description("Bytes of requests that wait for their answer")
+                .description("Bytes of requests awaiting a response")
                 .baseUnit("bytes")
                 .register(registry);
         Gauge.builder("taffrail.metadata.applied.index", node, b -> b.image().appliedIndex())
-                .description("Last entry of the metadata log that this part of the node knows")
+                .description("Index of the last metadata log entry applied by this role")
                 .tag("service", SERVICE)
                 .register(registry);
     }

@@ -26,7 +26,7 @@ final class BrokerSeries {
         logs(to, reading, detail);
         lags(to, reading, detail);
         disks(to, node);
-        to.gauge("taffrail_stray_logs", "Directories that are not the log of a replica")
+        to.gauge("taffrail_stray_logs", "Log directories that belong to no replica")
                 .is(node.strayCount());
     }
 
@@ -55,9 +55,9 @@ final class BrokerSeries {
                 .is(all.replicaBytesIn());
         to.counter("taffrail_replica_bytes_out", "Bytes of record batches sent to followers")
                 .is(all.replicaBytesOut());
-        to.counter("taffrail_produce_failures", "Appends that were refused, one for a partition")
+        to.counter("taffrail_produce_failures", "Rejected appends, counted per partition")
                 .is(all.failedProduces());
-        to.counter("taffrail_fetch_failures", "Reads that were refused, one for a partition")
+        to.counter("taffrail_fetch_failures", "Rejected fetches, counted per partition")
                 .is(all.failedFetches());
     }
 
@@ -111,11 +111,11 @@ final class BrokerSeries {
         Gauge records =
                 to.gauge(
                         "taffrail_replica_lag_records",
-                        "Replicated records that this follower lacks; of several, those of the worst");
+                        "Replicated records that this follower is missing; the maximum if aggregated");
         Gauge seconds =
                 to.gauge(
                         "taffrail_replica_lag_seconds",
-                        "Time since this follower had every replicated record; of several, the worst");
+                        "Time since this follower last had all replicated records; the maximum if aggregated");
         Map<String, Worst> ofTopics = new TreeMap<>();
         var ofAll = new Worst();
         for (Replica replica : reading.partitions()) {
@@ -160,13 +160,13 @@ final class BrokerSeries {
     }
 
     private static void disks(Exposition to, BrokerNode node) {
-        Gauge free =
-                to.gauge("taffrail_disk_free_bytes", "Bytes that the directory's disk still takes");
-        Gauge total = to.gauge("taffrail_disk_total_bytes", "Bytes of the directory's disk");
+        Gauge free = to.gauge("taffrail_disk_free_bytes", "Free bytes on the log directory's disk");
+        Gauge total =
+                to.gauge("taffrail_disk_total_bytes", "Total bytes on the log directory's disk");
         Gauge offline =
                 to.gauge(
                         "taffrail_log_directory_offline",
-                        "1 for a log directory whose disk has failed, 0 for one that serves");
+                        "1 if the log directory's disk has failed, otherwise 0");
         for (DirectoryUse disk : node.disks()) {
             offline.is(disk.isOffline() ? 1 : 0, "directory", disk.path());
             if (disk.totalBytes() >= 0) {

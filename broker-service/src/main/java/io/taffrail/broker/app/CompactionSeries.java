@@ -34,22 +34,20 @@ final class CompactionSeries {
     }
 
     private static void compactor(Exposition to, CompactorActivity activity) {
-        to.gauge("taffrail_compactor_dead_threads", "Threads that compact logs no more")
+        to.gauge("taffrail_compactor_dead_threads", "Dead compaction threads")
                 .is(activity.deadThreads());
-        to.counter("taffrail_compactions", "Compactions of a log that ended").is(activity.runs());
-        to.counter("taffrail_compaction_failures", "Compactions of a log that failed")
+        to.counter("taffrail_compactions", "Completed log compactions").is(activity.runs());
+        to.counter("taffrail_compaction_failures", "Failed log compactions")
                 .is(activity.failures());
-        to.counter("taffrail_compaction_bytes_read", "Bytes of logs that compactions have read")
+        to.counter("taffrail_compaction_bytes_read", "Log bytes read by compaction")
                 .is(activity.bytesRead());
-        to.counter(
-                        "taffrail_compaction_bytes_written",
-                        "Bytes of logs that compactions have written anew")
+        to.counter("taffrail_compaction_bytes_written", "Log bytes rewritten by compaction")
                 .is(activity.bytesWritten());
-        to.gauge("kafka_log_logcleaner_deadthreadcount", "Threads that compact logs no more")
+        to.gauge("kafka_log_logcleaner_deadthreadcount", "Dead compaction threads")
                 .is(activity.deadThreads());
         to.gauge(
                         "kafka_log_logcleaner_max_clean_time_secs",
-                        "How long the last compaction took, in seconds")
+                        "Duration of the last compaction, in seconds")
                 .is(Math.max(0, activity.lastRunMs()) / 1000.0);
     }
 
@@ -92,12 +90,10 @@ final class CompactionSeries {
         }
         to.gauge(
                         "taffrail_compaction_due_bytes",
-                        "Dirty bytes of logs that have enough of them to be compacted now")
+                        "Dirty bytes in logs that are eligible for compaction")
                 .is(dueBytes);
-        to.gauge("taffrail_uncompactable_logs", "Logs that cannot be compacted now").is(failed);
-        to.gauge(
-                        "kafka_log_logcleanermanager_uncleanable_bytes",
-                        "Dirty bytes of logs that cannot be compacted now")
+        to.gauge("taffrail_uncompactable_logs", "Uncleanable logs").is(failed);
+        to.gauge("kafka_log_logcleanermanager_uncleanable_bytes", "Dirty bytes in uncleanable logs")
                 .is(failedBytes);
     }
 }

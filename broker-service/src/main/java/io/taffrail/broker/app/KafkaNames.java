@@ -43,41 +43,36 @@ final class KafkaNames {
     }
 
     private static void replicaManager(Exposition to, BrokerNode node, BrokerReading reading) {
-        count(to, "partitioncount", "Partitions with a replica here", reading, _ -> true);
+        count(to, "partitioncount", "Partitions with a replica on this broker", reading, _ -> true);
         count(to, "leadercount", "Partitions that this broker leads", reading, Replica::isLeader);
         count(
                 to,
                 "underreplicatedpartitions",
-                "Partitions led here with fewer in-sync replicas than replicas",
+                "Leader partitions with fewer in-sync replicas than replicas",
                 reading,
                 Replica::isUnderReplicated);
         count(
                 to,
                 "underminisrpartitioncount",
-                "Partitions led here with fewer in-sync replicas than min.insync.replicas",
+                "Leader partitions with fewer in-sync replicas than min.insync.replicas",
                 reading,
                 Replica::isUnderMinIsr);
         count(
                 to,
                 "atminisrpartitioncount",
-                "Partitions led here with just as many in-sync replicas as min.insync.replicas",
+                "Leader partitions with exactly min.insync.replicas in-sync replicas",
                 reading,
                 Replica::isAtMinIsr);
-        count(
-                to,
-                "offlinereplicacount",
-                "Replicas here whose disk has failed",
-                reading,
-                Replica::isOffline);
+        count(to, "offlinereplicacount", "Replicas on a failed disk", reading, Replica::isOffline);
         count(
                 to,
                 "reassigningpartitions",
-                "Partitions led here that move to other replicas",
+                "Leader partitions being reassigned",
                 reading,
                 r -> r.isLeader() && r.isReassigning());
-        to.counter("kafka_server_replicamanager_isrshrinks", "ISRs that became smaller, led here")
+        to.counter("kafka_server_replicamanager_isrshrinks", "ISR shrinks of leader partitions")
                 .is(node.isrChanges().shrinks());
-        to.counter("kafka_server_replicamanager_isrexpands", "ISRs that became larger, led here")
+        to.counter("kafka_server_replicamanager_isrexpands", "ISR expansions of leader partitions")
                 .is(node.isrChanges().expands());
         long maxLag = 0;
         for (Replica replica : reading.partitions()) {
@@ -86,7 +81,7 @@ final class KafkaNames {
         }
         to.gauge(
                         "kafka_server_replicafetchermanager_maxlag",
-                        "Records that the worst follower here lacks")
+                        "Maximum follower lag on this broker, in records")
                 .is(maxLag, "clientid", "Replica");
     }
 
@@ -130,28 +125,28 @@ final class KafkaNames {
         topic(
                 to,
                 "totalproducerequests",
-                "Appends asked for, one for each partition",
+                "Produce requests, counted per partition",
                 TopicTraffic::produces,
                 all,
                 topics);
         topic(
                 to,
                 "failedproducerequests",
-                "Appends that were refused",
+                "Failed produce requests",
                 TopicTraffic::failedProduces,
                 all,
                 topics);
         topic(
                 to,
                 "totalfetchrequests",
-                "Reads, one for each partition",
+                "Fetch requests, counted per partition",
                 TopicTraffic::fetches,
                 all,
                 topics);
         topic(
                 to,
                 "failedfetchrequests",
-                "Reads that were refused",
+                "Failed fetch requests",
                 TopicTraffic::failedFetches,
                 all,
                 topics);
@@ -170,11 +165,11 @@ final class KafkaNames {
     }
 
     private static void requests(Exposition to, RequestMeters requests) {
-        Counter count = to.counter("kafka_network_requestmetrics_requests", "Requests answered");
+        Counter count = to.counter("kafka_network_requestmetrics_requests", "Completed requests");
         var times =
                 to.summary(
                         "kafka_network_requestmetrics_totaltimems",
-                        "Milliseconds from a request's last byte to its answer");
+                        "Milliseconds from a request's last byte to its response");
         requests.visit((api, answered, tookMs) -> {
             count.is(answered, "request", api);
             times.is(answered, tookMs, "request", api);
@@ -182,22 +177,22 @@ final class KafkaNames {
     }
 
     private static void partitions(Exposition to, BrokerReading reading) {
-        Gauge sizes = to.gauge("kafka_log_log_size", "Bytes of the log, where it is open");
+        Gauge sizes = to.gauge("kafka_log_log_size", "Size of an open log, in bytes");
         Gauge starts = to.gauge("kafka_log_log_logstartoffset", "First offset of the log");
         Gauge ends =
-                to.gauge("kafka_log_log_logendoffset", "Offset that the next record will have");
+                to.gauge("kafka_log_log_logendoffset", "Offset of the next record to be appended");
         Gauge oldest =
                 to.gauge(
                         "kafka_topic_partition_oldest_offset",
-                        "First offset of a partition led here whose log is open");
+                        "Log start offset of a leader partition whose log is open");
         Gauge current =
                 to.gauge(
                         "kafka_topic_partition_current_offset",
-                        "Offset after the last record that consumers of it may read");
+                        "Offset after the last record that consumers can read");
         Gauge lacking =
                 to.gauge(
                         "kafka_cluster_partition_underreplicated",
-                        "1 when fewer replicas are in sync than there are");
+                        "1 if the partition is under-replicated");
         Gauge under =
                 to.gauge(
                         "kafka_cluster_partition_underminisr",
@@ -205,7 +200,7 @@ final class KafkaNames {
         Gauge at =
                 to.gauge(
                         "kafka_cluster_partition_atminisr",
-                        "1 when just as many replicas are in sync as min.insync.replicas");
+                        "1 if exactly min.insync.replicas replicas are in sync");
         for (Replica replica : reading.partitions()) {
             String[] labels = {"topic", replica.topic(), "partition", replica.partition()};
             PartitionView view = replica.view();

@@ -26,13 +26,11 @@ final class TransactionSeries {
                 oldestMs = Math.max(oldestMs, nowMs - sinceMs);
             }
         }
-        to.gauge(
-                        "taffrail_transactions_open",
-                        "Partitions led by this broker in which a transaction is open")
+        to.gauge("taffrail_transactions_open", "Leader partitions with an open transaction")
                 .is(open);
         to.gauge(
                         "taffrail_transactions_oldest_seconds",
-                        "Time since the oldest of these transactions began; 0 without one")
+                        "Age of the oldest open transaction; 0 if there is none")
                 .is(oldestMs / 1000.0);
     }
 }

@@ -186,7 +186,7 @@ final class ReplicaFetcher {
         String why = failure == null ? "" : String.valueOf(failure.getMessage());
         if (!why.equals(toldWhy)) {
             toldWhy = why;
-            LOG.info("{} cannot be followed: {}; trying again every {} ms", leader, why, RETRY_MS);
+            LOG.info("cannot replicate {}: {}; retrying every {} ms", leader, why, RETRY_MS);
         }
         loop.schedule(
                 RETRY_MS,
@@ -238,7 +238,7 @@ final class ReplicaFetcher {
             // The partition knows best: it says follow again when it does.
             case NotFollowing _ -> remove(each.partition.id());
             case Broken broken -> {
-                LOG.error("{} follows no longer: {}", each.partition.id(), broken.why());
+                LOG.error("stopped replicating {}: {}", each.partition.id(), broken.why());
                 remove(each.partition.id());
             }
         }

@@ -87,7 +87,8 @@ public final class Compactor implements AutoCloseable {
         if (isToTell) {
             isTold = true;
             LOG.warn(
-                    "no log is compacted before all nodes have this build and taffrail.rules is at level {}: kafka-features.sh --bootstrap-server … upgrade --feature taffrail.rules={}",
+                    "log compaction is disabled until all nodes run this version and taffrail.rules is at level"
+                            + " {}: kafka-features.sh --bootstrap-server … upgrade --feature taffrail.rules={}",
                     RulesLevels.COMPACTED_LOGS,
                     RulesLevels.COMPACTED_LOGS);
         }
@@ -111,7 +112,7 @@ public final class Compactor implements AutoCloseable {
             // The logs close; what was half done is removed by the next start.
         } catch (Throwable e) {
             record.threadDied();
-            LOG.error("a compactor thread has met a bug and ended: restart the broker", e);
+            LOG.error("a compaction thread died of an unexpected error: restart the broker", e);
         }
     }
 

@@ -148,7 +148,7 @@ final class FollowerAppends {
         } catch (MustKeepRecords e) {
             tryLater(log, "the truncation would drop committed records", done);
         } catch (IOException e) {
-            LOG.error("{} cannot follow its leader", id, e);
+            LOG.error("{} cannot replicate from its leader", id, e);
             tryLater(log, String.valueOf(e.getMessage()), done);
         }
     }
@@ -167,7 +167,9 @@ final class FollowerAppends {
         isFreshCopy |= log.view().logStartOffset() == log.view().endOffset();
         // Tombstones wait for every replica, but not for one that lost them or was added later.
         if (!isFreshCopy && ExpiryMark.isOnAny(records.batches())) {
-            LOG.warn("{} has missed tombstones that have expired since, and is copied again", id);
+            LOG.warn(
+                    "{} missed tombstones that have since expired, and is replicated again from the start",
+                    id);
             restartAt(log, records.logStartOffset());
             whenDurable(log, UpTo::new, done);
             return;
@@ -223,7 +225,7 @@ final class FollowerAppends {
             throw new MustKeepRecords();
         }
         LOG.info(
-                "{} cuts its log from {} back to {}: its leader's epoch {} ends at {}",
+                "truncating {} from offset {} to {}: the leader's epoch {} ends at {}",
                 id,
                 view.endOffset(),
                 offset,
@@ -240,7 +242,7 @@ final class FollowerAppends {
     private void startAgain(PartitionLog log, long offset) throws IOException {
         protectCommitted(log.view(), offset);
         LOG.info(
-                "{} begins its log again at {}, where its leader's begins: it ended at {}",
+                "restarting the log of {} at the leader's log start offset {}: it ended at {}",
                 id,
                 offset,
                 log.view().endOffset());

@@ -75,7 +75,7 @@ final class IsrNegotiation {
             return;
         }
         LOG.info(
-                "{} asks for the ISR {} in place of {}",
+                "{} requests an ISR change to {} from {}",
                 id,
                 proposal.members().keySet(),
                 state.isr());
@@ -98,7 +98,7 @@ final class IsrNegotiation {
                     case IsrProposals.Outcome.Decided decided ->
                             decided.partitionEpoch() == proposal.partitionEpoch();
                     case IsrProposals.Outcome.Refused refused -> {
-                        LOG.info("the ISR of {} stays: {}", id, refused.reason().message());
+                        LOG.info("the ISR of {} is unchanged: {}", id, refused.reason().message());
                         yield true;
                     }
                 };

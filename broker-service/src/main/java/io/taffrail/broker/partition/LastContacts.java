@@ -80,11 +80,11 @@ public final class LastContacts {
     private static void tell(boolean isPossible, long silenceMs) {
         if (isPossible) {
             LOG.warn(
-                    "no controller has let this broker serve for {} ms: clients are sent away from"
-                            + " what it leads where the followers are silent too",
+                    "no controller has confirmed this broker for {} ms: rejecting clients of the partitions it"
+                            + " leads whose followers are also unreachable",
                     silenceMs);
         } else {
-            LOG.info("a controller lets this broker serve again");
+            LOG.info("a controller has confirmed this broker again");
         }
     }
 

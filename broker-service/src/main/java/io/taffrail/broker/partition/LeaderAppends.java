@@ -196,7 +196,7 @@ final class LeaderAppends {
         var tooFew =
                 new Rejected(
                         Rejection.NOT_ENOUGH_REPLICAS,
-                        "%s has %d in-sync replicas, and min.insync.replicas is %d"
+                        "%s has %d in-sync replicas, but min.insync.replicas is %d"
                                 .formatted(id, state.isr().size(), state.neededInSync()));
         List<PendingAppend> admitted = new ArrayList<>(batch.size());
         for (PendingAppend append : batch) {
@@ -266,7 +266,7 @@ final class LeaderAppends {
                                     Rejection.REQUEST_TIMED_OUT,
                                     "the records were not replicated to all in-sync replicas of "
                                             + id
-                                            + " in the time that the producer allowed"));
+                                            + " within the producer's timeout"));
                     expire();
                 });
     }

@@ -53,10 +53,9 @@ final class LeaderDoubt {
         return isCutOff
                 ? new Rejected(
                         Rejection.NOT_LEADER_OR_FOLLOWER,
-                        "this broker hears neither from a controller nor from a follower in the ISR"
-                                + " of "
+                        "this broker has lost contact with the controllers and the in-sync followers of "
                                 + id
-                                + ": another is likely to lead by now, which the other brokers know")
+                                + ": the leader has probably changed, so refresh metadata from another broker")
                 : null;
     }
 }

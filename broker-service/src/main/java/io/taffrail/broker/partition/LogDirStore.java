@@ -70,7 +70,7 @@ public final class LogDirStore implements LogStore {
             LOG.error("the journal in {} is damaged: {}", directory.path(), replayed.damage());
         } else if (replayed.frames() > 0) {
             LOG.info(
-                    "put back {} bytes from {} frames of the journal in {}",
+                    "restored {} bytes from {} frames of the journal in {}",
                     replayed.bytes(),
                     replayed.frames(),
                     directory.path());
@@ -104,12 +104,13 @@ public final class LogDirStore implements LogStore {
         }
         LogDirectory holder = dirs.holderOf(name);
         if (holder != null && !id.topicId().equals(holder.topicId(name))) {
-            holder.moves().setAside(name, "another topic has its name now");
+            holder.moves().setAside(name, "another topic now has its name");
             holder = null;
         }
         if (holder == null && !isNewHere && !dirs.unopened().isEmpty()) {
             throw new IOException(
-                    "the log of %s may lie in %s, which could not be opened: repair the disk and restart the broker, or give the disk up by taking it out of the log directories"
+                    ("the log of %s may be in %s, which could not be opened: repair the disk and restart the"
+                                    + " broker, or abandon the disk by removing it from the log directories")
                             .formatted(id, dirs.unopened().keySet()));
         }
         return holder;
@@ -194,7 +195,7 @@ public final class LogDirStore implements LogStore {
     public void sync(PartitionLog log, Loop loop, Runnable onSynced) {
         LogSyncs commit = commits.get(log.directory().getParent());
         if (commit == null) {
-            throw new IllegalStateException(log.directory() + " is in none of the directories");
+            throw new IllegalStateException(log.directory() + " is not in any log directory");
         }
         commit.request(log, loop, onSynced);
     }

@@ -52,7 +52,7 @@ sealed interface LogFate {
                         : topic.partition(id.partition());
         if (partition == null) {
             return new SetAside(
-                    "the metadata neither has "
+                    "the metadata neither contains "
                             + id
                             + " with topic id "
                             + id.topicId()
@@ -69,7 +69,7 @@ sealed interface LogFate {
         }
         String why =
                 isOutdated
-                        ? "it may be left from an earlier assignment"
+                        ? "it may be left over from an earlier assignment"
                         : "it is assigned to other brokers";
         return isVerified && !partition.isr().isEmpty() ? new Delete(why) : new SetAside(why);
     }

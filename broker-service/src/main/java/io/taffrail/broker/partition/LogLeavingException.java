@@ -8,6 +8,6 @@ final class LogLeavingException extends IOException {
     private static final long serialVersionUID = 1L;
 
     LogLeavingException(PartitionId id) {
-        super("the log that " + id + " had here before is being deleted: try again");
+        super("the previous log of " + id + " on this broker is being deleted: retry");
     }
 }

@@ -83,7 +83,7 @@ final class LogUpkeep {
         try {
             work.on(opened);
         } catch (IOException e) {
-            LOG.error("the upkeep of {} failed", id, e);
+            LOG.error("log maintenance of {} failed", id, e);
         }
         afterChange();
     }

@@ -165,7 +165,8 @@ public final class Partition {
             leading.end(
                     new Rejected(
                             Rejection.NOT_LEADER_OR_FOLLOWER,
-                            "%s changed leaders in epoch %d".formatted(id, image.leaderEpoch())));
+                            "the leader of %s changed in epoch %d"
+                                    .formatted(id, image.leaderEpoch())));
             following.end();
             takeRole();
             announce();
@@ -379,7 +380,7 @@ public final class Partition {
 
     /** Lets go of the log, which is about to be replaced. On the loop. */
     void forgetLog() {
-        leading.end(new Rejected(Rejection.NOT_LEADER_OR_FOLLOWER, id + " gets another log"));
+        leading.end(new Rejected(Rejection.NOT_LEADER_OR_FOLLOWER, id + " gets a new log"));
         flush.cancel();
         role = new Unopened();
         log = null;

@@ -81,7 +81,8 @@ public final class PauseDetector {
     static Rejected refusal(PartitionId id) {
         return new Rejected(
                 Rejection.NOT_LEADER_OR_FOLLOWER,
-                "this broker was paused, and asks the controller whether it still leads " + id);
+                "this broker was paused and is confirming with the controller that it still leads "
+                        + id);
     }
 
     /** How often trust was lost; to be read before the controller is asked. */

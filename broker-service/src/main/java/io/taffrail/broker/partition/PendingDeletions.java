@@ -67,19 +67,21 @@ final class PendingDeletions {
         if (log.config().isCompacted() && !log.config().isDeleted()) {
             return new Rejected(
                     Rejection.POLICY_VIOLATION,
-                    "records of %s cannot be deleted by their offset, since its cleanup.policy is compact: write a tombstone for each key, or add delete to the policy"
+                    ("cannot delete records of %s by offset, because its cleanup.policy is compact: write a"
+                                    + " tombstone for each key, or add delete to the policy")
                             .formatted(id));
         }
         if (offset < 0 || offset > state.highWatermark()) {
             return new Rejected(
                     Rejection.OFFSET_OUT_OF_RANGE,
-                    "offset %d of %s is outside of 0 to its high watermark %d"
+                    "offset %d of %s is outside the range 0 to its high watermark %d"
                             .formatted(offset, id, state.highWatermark()));
         }
         if (!state.hasEnoughInSync()) {
             return new Rejected(
                     Rejection.NOT_ENOUGH_REPLICAS,
-                    "%s has %d in-sync replicas, and deleting records needs %d (min.insync.replicas): retry when the others are back"
+                    ("%s has %d in-sync replicas, but deleting records requires %d (min.insync.replicas): retry"
+                                    + " when more replicas are in sync")
                             .formatted(id, state.isr().size(), state.neededInSync()));
         }
         return null;

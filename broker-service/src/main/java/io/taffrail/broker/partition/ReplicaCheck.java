@@ -114,7 +114,8 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
             return;
         } else if (doubt != null && doubt.condition() != Condition.UNSYNCED) {
             LOG.warn(
-                    "{} may lack records (it ends at offset {}) and serves none until a complete replica leads: see docs/RECOVERY.md",
+                    "{} may be missing records (it ends at offset {}) and is unavailable until a complete"
+                            + " replica becomes the leader: see docs/RECOVERY.md",
                     id,
                     log.endOffset());
         }

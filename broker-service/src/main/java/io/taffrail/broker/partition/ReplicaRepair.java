@@ -185,7 +185,7 @@ final class ReplicaRepair {
         long start = Math.min(deletedBefore, view.highWatermark());
         if (start > log.view().logStartOffset()) {
             LOG.warn(
-                    "{}: deletes the records before offset {}, as an in-sync replica has",
+                    "{}: deleting the records before offset {} to match an in-sync replica",
                     id,
                     start);
             log.deleteRecordsBefore(start);
@@ -207,7 +207,7 @@ final class ReplicaRepair {
             return;
         }
         if (plan == null) {
-            giveUp("no other replica that answers has offset " + at.offset() + " whole");
+            giveUp("no other reachable replica has an intact copy of offset " + at.offset());
         } else if (!assigned.get().isr().contains(ports.localId())) {
             // It could take a value whose tombstone its leader has dropped and will never send.
             giveUp("whole segments are repaired when the replica is in sync again");
@@ -238,7 +238,7 @@ final class ReplicaRepair {
         onReplaced.run();
         if (failure == null) {
             told.clear();
-            LOG.warn("{}: wrote a damaged segment anew from other replicas", id);
+            LOG.warn("{}: rebuilt a damaged segment from other replicas", id);
             isUnderWay = false;
         } else {
             giveUp(failure);

@@ -28,8 +28,8 @@ sealed interface Role {
                 : new Rejected(
                         Rejection.NOT_LEADER_OR_FOLLOWER,
                         assigned.hasLeader()
-                                ? "broker " + assigned.leader() + " leads " + id
-                                : id + " has no leader now");
+                                ? "broker " + assigned.leader() + " is the leader of " + id
+                                : id + " currently has no leader");
     }
 
     /**

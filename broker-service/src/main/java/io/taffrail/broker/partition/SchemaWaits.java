@@ -96,7 +96,7 @@ final class SchemaWaits {
                     waiting,
                     new Rejected(
                             Rejection.LEADER_NOT_AVAILABLE,
-                            "whether the schemas of the records are registered cannot be said now, since the topic of the schema registry could not be read: send them again"));
+                            "cannot validate the records' schemas, because the schema registry topic could not be read: retry"));
         }
     }
 

@@ -70,7 +70,7 @@ final class SegmentRecovery {
     void goOn() {
         Compactions compactions = log.get();
         if (compactions == null || plan.isCancelled()) {
-            fail("the log has changed meanwhile");
+            fail("the log changed in the meantime");
             return;
         }
         try {
@@ -84,7 +84,7 @@ final class SegmentRecovery {
             } else {
                 current = compactions.rewrite(left.remove());
                 if (current == null) {
-                    fail("a segment has gone meanwhile");
+                    fail("a segment was deleted in the meantime");
                 } else {
                     loop.execute(this::goOn);
                 }
@@ -123,7 +123,7 @@ final class SegmentRecovery {
         if (compactions.place(plan, complete, nowMs.getAsLong())) {
             done.accept(null);
         } else {
-            fail("the log has changed meanwhile");
+            fail("the log changed in the meantime");
         }
     }
 
@@ -142,7 +142,7 @@ final class SegmentRecovery {
     private void tryNextPeer(long missingOffset) {
         peers.remove();
         if (peers.isEmpty()) {
-            fail("no other replica that answers has offset " + missingOffset);
+            fail("no other reachable replica has offset " + missingOffset);
             return;
         }
         drop();

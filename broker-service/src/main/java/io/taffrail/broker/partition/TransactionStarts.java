@@ -161,7 +161,8 @@ final class TransactionStarts {
                     start,
                     new Rejected(
                             Rejection.CONCURRENT_TRANSACTIONS,
-                            "the coordinator of producer %d has not confirmed its transaction in time: it is ending the one before, or cannot be asked"
+                            ("the coordinator of producer %d did not confirm its transaction in time: it is completing"
+                                            + " the previous transaction or is unreachable")
                                     .formatted(start.transaction.producerId())));
         }
     }

@@ -98,7 +98,7 @@ record BrokerCheckpoint(
                                     new Doubt(
                                             Condition.valueOf(fields[3]),
                                             Long.parseLong(fields[4])));
-                    default -> throw new IllegalArgumentException("unknown kind of line");
+                    default -> throw new IllegalArgumentException("unknown line type");
                 }
             } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
                 throw new IOException(file + " has the invalid line '" + line + "'", e);

@@ -67,7 +67,7 @@ public final class CheckedOpen {
         LogView view = log.view();
         if (view.endOffset() < had.endOffset()) {
             LOG.error(
-                    "the log in {} ends at offset {}, and had records up to {}",
+                    "the log in {} ends at offset {}, but previously had records up to {}",
                     log.directory(),
                     view.endOffset(),
                     had.endOffset());
@@ -79,7 +79,7 @@ public final class CheckedOpen {
                         && had.startOffset() >= 0
                         && view.logStartOffset() > had.startOffset())) {
             LOG.error(
-                    "the log in {} starts at offset {}, and had earlier records",
+                    "the log in {} starts at offset {}, but previously had earlier records",
                     log.directory(),
                     view.logStartOffset());
             doubts.raise(key, new Doubt(Condition.DAMAGED, had.committedEnd()));

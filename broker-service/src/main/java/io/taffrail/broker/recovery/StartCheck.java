@@ -127,7 +127,8 @@ public final class StartCheck {
         if (newer != null) {
             require(
                     "metadata-" + newer.index(),
-                    "The controller's metadata is not the one that broker %d saw last, at entry %d: it is an older copy. Restore the newest copy of the controller's directory."
+                    ("The controller's metadata differs from what broker %d last saw, at entry %d: it is an older"
+                                    + " copy. Restore the newest copy of the controller's directory.")
                             .formatted(nodeId, newer.index()),
                     "continue with the older topics, settings and permissions, and set aside the logs that they do not include");
             isMetadataOlder = true;
@@ -161,7 +162,7 @@ public final class StartCheck {
                                                 ? ""
                                                 : "; no other broker has all records of "
                                                         + named(needed)),
-                        "give up the disk and its records");
+                        "abandon the disk and its records");
             }
         } else if (hasUnusable) {
             absent.addAll(lost);
@@ -183,7 +184,7 @@ public final class StartCheck {
                 }
             }
         } catch (IOException e) {
-            LOG.debug("cannot look for {}", partition, e);
+            LOG.debug("cannot check for {}", partition, e);
         }
         return false;
     }
@@ -212,7 +213,7 @@ public final class StartCheck {
                                 + " No other broker has "
                                 + named(unreplicated)
                                 + ". Start the broker with its current directory.",
-                        "give up the newer records");
+                        "discard the newer records");
             }
         }
     }

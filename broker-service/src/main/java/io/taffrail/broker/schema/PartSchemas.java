@@ -76,10 +76,12 @@ final class PartSchemas {
         return switch (judge(bytes, position, length)) {
             case FITS -> null;
             case MISFIT ->
-                    "has a %s that does not begin with a zero byte and the id of a schema: send it with a serializer of the schema registry, or set confluent.%s.schema.validation=false on the topic"
+                    ("has a %s that does not start with a zero magic byte and a schema id: use a Schema Registry"
+                                    + " serializer, or set confluent.%s.schema.validation=false on the topic")
                             .formatted(part, part);
             case UNKNOWN ->
-                    "has schema id %d in its %s, which is not registered under %s: register the schema there first, or give the producer the schema that is"
+                    ("has schema id %d in its %s, which is not registered under %s: register the schema there"
+                                    + " first, or produce with a registered schema")
                             .formatted(RecordId.of(bytes, position, position + length), part, rule);
         };
     }

@@ -77,7 +77,11 @@ record RegistryCopy(UUID topicId, long nextOffset, RegistryImage image) {
             return image.evolve(EntryCodec.read(key, bytes(record.value())));
         } catch (UnreadableEntry | RuntimeException e) {
             // Any client may write there, and what it writes must not end a broker.
-            LOG.warn("offset {} of {} is no entry: {}", record.offset(), SchemaLog.TOPIC, e + "");
+            LOG.warn(
+                    "offset {} of {} is not a valid entry: {}",
+                    record.offset(),
+                    SchemaLog.TOPIC,
+                    e + "");
             return image;
         }
     }

@@ -120,7 +120,7 @@ public final class RegistryReader {
                         isKnown
                                 ? log.bounds()
                                 : CompletableFuture.<Optional<Bounds>>failedFuture(
-                                        new IllegalStateException("no controller answers")))
+                                        new IllegalStateException("no controller is responding")))
                 .whenComplete((bounds, failure) ->
                         loop.execute(() -> {
                             if (failure == null) {
@@ -161,7 +161,7 @@ public final class RegistryReader {
             } else {
                 tryAgain(
                         new IllegalStateException(
-                                "nothing comes from offset " + soFar.nextOffset()));
+                                "no data was returned at offset " + soFar.nextOffset()));
             }
         } catch (CorruptBatchException e) {
             tryAgain(e);
@@ -195,7 +195,7 @@ public final class RegistryReader {
         if (!isFailing) {
             isFailing = true;
             Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-            LOG.warn("{} cannot be read now: {}", SchemaLog.TOPIC, cause.toString());
+            LOG.warn("{} is currently unreadable: {}", SchemaLog.TOPIC, cause.toString());
         }
         if (questions.isEmpty()) {
             isReading = false;

@@ -41,8 +41,6 @@ record SchemaCheck(@Nullable PartSchemas keys, @Nullable PartSchemas values)
                         ? null
                         : values.objection(
                                 record.window(), record.valuePosition(), record.valueLength());
-        return ofValue == null
-                ? "has a schema that is registered only now: send it again"
-                : ofValue;
+        return ofValue == null ? "has a schema that was only just registered: retry" : ofValue;
     }
 }

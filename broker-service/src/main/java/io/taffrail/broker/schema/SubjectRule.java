@@ -65,8 +65,9 @@ record SubjectRule(Naming naming, String topic, boolean isKey) {
     public String toString() {
         return switch (naming) {
             case BY_TOPIC -> "subject " + byTopic();
-            case BY_RECORD -> "a subject with the name of its record";
-            case BY_TOPIC_AND_RECORD -> "subject " + topic + "-RECORD with the name of its record";
+            case BY_RECORD -> "a subject named after its record type";
+            case BY_TOPIC_AND_RECORD ->
+                    "subject " + topic + "-RECORD, where RECORD is its record name";
         };
     }
 }

@@ -52,7 +52,7 @@ public final class Checkpoint {
         List<String> lines = all.subList(2, all.size());
         if (!all.get(1).equals(Integer.toString(lines.size()))) {
             throw new IOException(
-                    path + " announces " + all.get(1) + " lines and has " + lines.size());
+                    path + " declares " + all.get(1) + " lines but has " + lines.size());
         }
         return lines;
     }

@@ -53,7 +53,7 @@ class FollowingAnewTest {
         int before = rounds.size();
 
         shard.become(image.withCoordinator(1000), LogConfig.DEFAULT, 1);
-        var fenced = new Rejected(Rejection.FENCED_LEADER_EPOCH, "epoch 1 is current");
+        var fenced = new Rejected(Rejection.FENCED_LEADER_EPOCH, "the current epoch is 1");
         answers.getLast().complete(Map.of(shard.id(), new LeaderAnswer.Refused(fenced)));
 
         assertThat(rounds).as("without a timer").hasSize(before + 1);

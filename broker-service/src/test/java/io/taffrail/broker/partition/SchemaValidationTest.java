@@ -67,8 +67,9 @@ class SchemaValidationTest {
         assertThat(heard).containsExactly("a INVALID_RECORD");
         assertThat(refusal.records()).extracting(RecordFault::index).containsExactly(1, 3);
         assertThat(refusal.rejected().message())
-                .startsWith("2 records were refused, and the batch with them: record 1 has a value")
-                .contains("that does not begin with a zero byte and the id of a schema");
+                .startsWith(
+                        "2 records are invalid, so the batch was rejected: record 1 has a value")
+                .contains("that does not start with a zero magic byte and a schema id");
         assertThat(broker.partition().view().log().endOffset()).isZero();
     }
 
@@ -78,7 +79,8 @@ class SchemaValidationTest {
         send("a", value(NEW));
         assertThat(refusal.rejected().message())
                 .isEqualTo(
-                        "record 0 has schema id 8 in its value, which is not registered under subject orders-value: register the schema there first, or give the producer the schema that is");
+                        "record 0 has schema id 8 in its value, which is not registered under subject orders-value:"
+                                + " register the schema there first, or produce with a registered schema");
         assertThat(refusal.records()).extracting(RecordFault::index).containsExactly(0);
     }
 

@@ -162,7 +162,7 @@ final class ControllerScrape implements MultiCollector {
         Gauge lacking =
                 to.gauge(
                         prefix + "under_replicated_partition",
-                        "1 when fewer replicas are in sync than there are");
+                        "1 if the partition is under-replicated");
         for (TopicImage topic : image.topics()) {
             for (PartitionImage partition : topic.partitions()) {
                 String[] labels = {

@@ -41,7 +41,7 @@ final class MeteredLog implements MetadataLog {
                 .description("1 on the controller that leads, 0 on the others")
                 .register(registry);
         Gauge.builder("taffrail.metadata.applied.index", log, l -> l.image().appliedIndex())
-                .description("Last entry of the metadata log that this part of the node knows")
+                .description("Index of the last metadata log entry applied by this role")
                 .tag("service", "controller")
                 .register(registry);
     }

@@ -339,7 +339,7 @@ public final class CommandCodec {
             case 4 -> ConfigResource.Type.BROKER;
             case 5 -> ConfigResource.Type.CONTROLLER;
             case 32 -> ConfigResource.Type.GROUP;
-            default -> throw unknown("kind of configured resource", number);
+            default -> throw unknown("config resource type", number);
         };
     }
 

@@ -217,6 +217,6 @@ class CommandCodecTest {
             }
         }
         assertThatThrownBy(() -> CommandCodec.decode(ByteBuffer.wrap(new byte[] {9, 1, 1})))
-                .hasMessageContaining("version 9, but this build reads version 1");
+                .hasMessageContaining("version 9, but this version reads 1");
     }
 }

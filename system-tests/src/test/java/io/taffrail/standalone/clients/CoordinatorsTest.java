@@ -77,7 +77,7 @@ class CoordinatorsTest {
 
             assertThatThrownBy(() -> producer.send(record).get(20, TimeUnit.SECONDS))
                     .hasRootCauseInstanceOf(InvalidTopicException.class)
-                    .hasMessageContaining("only the coordinator of __consumer_offsets-");
+                    .hasMessageContaining("only the coordinator can write to __consumer_offsets-");
         }
     }
 

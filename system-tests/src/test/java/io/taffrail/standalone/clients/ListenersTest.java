@@ -50,7 +50,7 @@ class ListenersTest {
                 .hasStackTraceContaining("broker 1 advertises 0.0.0.0")
                 .hasStackTraceContaining("set the advertised host");
         assertThatThrownBy(() -> alone("--taffrail.broker.further-listeners=HOST"))
-                .hasStackTraceContaining("'HOST' is not a listener");
+                .hasStackTraceContaining("invalid listener 'HOST'");
     }
 
     /** A broker whose controllers are not there. */

@@ -117,7 +117,9 @@ class FailoverTest {
             await().atMost(Duration.ofSeconds(10))
                     .until(() -> ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isEmpty());
             load.awaitAcknowledged(200);
-            assertThat(cluster.log(leader)).contains("its heap of 256m is full: TAFFRAIL_HEAP");
+            assertThat(cluster.log(leader))
+                    .contains(
+                            "its heap of 256m is full: increase it, for example with TAFFRAIL_HEAP");
             cluster.run("start", leader);
             cluster.awaitInSync("full");
             System.out.println("leader with a full heap: " + load.stopAndCheck());

@@ -62,7 +62,8 @@ class EndOfProcessTest {
         wakeThreadsThatWaitForClients();
 
         assertThat(node.awaitExit()).isEqualTo(70);
-        assertThat(node.output()).containsPattern("this node ends: its thread .*" + thread);
+        assertThat(node.output())
+                .containsPattern("this node is shutting down: its essential thread .*" + thread);
     }
 
     @Test

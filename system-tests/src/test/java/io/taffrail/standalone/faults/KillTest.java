@@ -62,7 +62,7 @@ class KillTest {
     private static void awaitWordOfRecovery(NodeProcess node) {
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() ->
-                        assertThat(node.output()).contains("after an unclean stop: recovered"));
+                        assertThat(node.output()).contains("after an unclean shutdown: recovered"));
     }
 
     /** The offset that each record's acknowledgement named. */

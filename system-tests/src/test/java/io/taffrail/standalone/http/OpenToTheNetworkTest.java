@@ -29,11 +29,11 @@ class OpenToTheNetworkTest {
         var options = new UpOptions(directory, 0, 0, "0.0.0.0", Map.of());
         try (Standalone node = Standalone.start(options)) {
             String open =
-                    "is OPEN TO THE NETWORK WITHOUT AUTHENTICATION: every client that reaches it";
+                    "is OPEN TO THE NETWORK WITHOUT AUTHENTICATION: any client that reaches it";
             assertThat(printed)
                     .contains("listener KAFKA at 0.0.0.0:" + node.kafkaPort() + " " + open)
                     .contains("listener HTTP at 0.0.0.0:" + node.httpPort() + " " + open)
-                    .contains("Let it listen on 127.0.0.1");
+                    .contains("Bind it to 127.0.0.1");
             await().atMost(Duration.ofSeconds(60))
                     .untilAsserted(() ->
                             assertThat(overview(node))

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 final class KafkaTables {
 
     private static final String NOTHING =
-            "Taken from Kafka's files and tools; it has no effect, since ";
+            "Accepted for compatibility with Kafka; it has no effect, since ";
 
     private static final String AT_START = " Read at the start only.";
 

@@ -310,7 +310,7 @@ class JournalTest {
         start();
 
         if (damagedByte < 4096) {
-            assertThat(directory.replayed().damage()).contains("1 of the 2 frames");
+            assertThat(directory.replayed().damage()).contains("1 of the 2 required frames");
         } else {
             assertThat(directory.replayed().frames())
                     .as("the last one might have been written when the power went")

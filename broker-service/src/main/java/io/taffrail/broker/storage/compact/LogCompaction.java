@@ -137,7 +137,7 @@ public final class LogCompaction implements AutoCloseable {
             throw e;
         } catch (CorruptBatchException e) {
             throw new IOException(
-                    "%s has a batch that does not unpack: %s"
+                    "%s has a batch that cannot be decompressed: %s"
                             .formatted(plan.directory(), e.getMessage()),
                     e);
         }
@@ -213,7 +213,7 @@ public final class LogCompaction implements AutoCloseable {
     private void give(ByteBuffer batch) throws IOException {
         NewSegment to = target;
         if (to == null) {
-            throw new IllegalStateException("a batch has no segment to go to");
+            throw new IllegalStateException("a batch has no target segment");
         }
         to.add(batch);
         bytesWritten += batch.remaining();
@@ -270,7 +270,7 @@ public final class LogCompaction implements AutoCloseable {
         target = null;
         groupIndex++;
         if (written == null) {
-            throw new IllegalStateException("a group of segments ends that was not begun");
+            throw new IllegalStateException("a segment group ended without having started");
         }
         boolean isOfUse = from.takeChanged() || group.size() > 1;
         if (!isOfUse) {

@@ -49,7 +49,7 @@ public final class NewSegment implements KeptRecords.Target {
     public void add(ByteBuffer batch) throws IOException {
         if (segment.sizeBytes() + batch.remaining() > Integer.MAX_VALUE) {
             throw new IOException(
-                    segment.pathOf(LogFiles.LOG) + " would be longer than a segment can be");
+                    segment.pathOf(LogFiles.LOG) + " would exceed the maximum segment size");
         }
         header.wrap(batch, batch.position());
         int sizeBytes = batch.remaining();

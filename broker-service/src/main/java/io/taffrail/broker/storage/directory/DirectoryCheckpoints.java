@@ -75,8 +75,7 @@ final class DirectoryCheckpoints {
                         file
                                 + ": '"
                                 + line
-                                + "' is not 'topic partition offset'; delete the file"
-                                + " to have the logs read whole",
+                                + "' is not 'topic partition offset'; delete the file to force a full scan of the logs",
                         e);
             }
         }

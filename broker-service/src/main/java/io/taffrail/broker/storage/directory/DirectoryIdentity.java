@@ -47,16 +47,16 @@ public record DirectoryIdentity(int nodeId, String clusterId, UUID directoryId) 
                     directory
                             + " belongs to node "
                             + found.nodeId
-                            + ", and this is node "
+                            + ", but this is node "
                             + nodeId
-                            + ": give each node directories of its own");
+                            + ": give each node its own directories");
         }
         if (!found.clusterId.equals(clusterId)) {
             throw new IOException(
                     directory
                             + " belongs to cluster "
                             + found.clusterId
-                            + ", and this is "
+                            + ", but this is cluster "
                             + clusterId
                             + ": use another directory, or join that cluster");
         }
@@ -69,7 +69,7 @@ public record DirectoryIdentity(int nodeId, String clusterId, UUID directoryId) 
         String version = properties.getProperty("version", VERSION);
         if (!version.equals(VERSION)) {
             throw new IOException(
-                    "%s is of format version %s, and this version of Taffrail reads %s: start the one that wrote it"
+                    "%s has format version %s, but this version of Taffrail reads %s: start the version that wrote it"
                             .formatted(file, version, VERSION));
         }
         try {

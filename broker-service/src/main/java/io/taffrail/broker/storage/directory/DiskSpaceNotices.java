@@ -31,8 +31,8 @@ final class DiskSpaceNotices {
     void refused() {
         if (isFull.compareAndSet(false, true)) {
             LOG.error(
-                    "the disk of {} is full: records are refused until there is room; free some"
-                            + " space, or lower the retention of topics",
+                    "the disk of {} is full: writes are rejected until space is available; free some space, or"
+                            + " reduce topic retention",
                     directory);
         }
     }
@@ -42,7 +42,7 @@ final class DiskSpaceNotices {
         if (isFull.get()
                 && disk.usableBytes(directory) >= ROOM_BYTES_MIN
                 && isFull.compareAndSet(true, false)) {
-            LOG.warn("the disk of {} has room again: records are taken", directory);
+            LOG.warn("the disk of {} has free space again: writes are accepted", directory);
         }
     }
 

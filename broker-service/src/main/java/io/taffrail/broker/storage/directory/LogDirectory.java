@@ -273,7 +273,8 @@ public final class LogDirectory {
         UUID known = topicIds.get(partition);
         if (known != null && !known.equals(topicId)) {
             throw new IOException(
-                    "%s in %s belongs to topic id %s, not to %s: it is left of a deleted topic, delete it first"
+                    ("%s in %s belongs to topic id %s, not to %s: it is left over from a deleted topic, delete it"
+                                    + " first")
                             .formatted(partition, path, known, topicId));
         }
         Path directory = path.resolve(partition.directoryName());

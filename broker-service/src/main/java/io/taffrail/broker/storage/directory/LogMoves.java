@@ -85,7 +85,9 @@ public final class LogMoves {
     void makeRoomFor(PartitionName partition) throws IOException {
         if (DirectoryFolders.hasContent(disk, path.resolve(partition.directoryName()))) {
             strays.setAside(
-                    partition, null, "it names no topic id, and " + partition + " needs its name");
+                    partition,
+                    null,
+                    "it has no topic id, and " + partition + " needs its directory name");
         }
         strays.forget(partition);
         checkpoints.beforeCreation(partition);

@@ -46,7 +46,7 @@ public final class StrayLogs {
     void found(String name) {
         names.add(name);
         LOG.warn(
-                "{} is not the log of a replica and is left as it is: see `taffrail stray list`",
+                "{} is not the log of a replica and is left untouched: see `taffrail stray list`",
                 path.resolve(name));
     }
 

@@ -267,7 +267,7 @@ public final class Journal {
 
     private void throwIfFailed() throws IOException {
         if (failure != null) {
-            throw new IOException(path + " has failed before: " + failure.getMessage(), failure);
+            throw new IOException(path + " failed earlier: " + failure.getMessage(), failure);
         }
     }
 

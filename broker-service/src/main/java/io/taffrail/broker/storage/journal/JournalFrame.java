@@ -90,7 +90,7 @@ final class JournalFrame {
         int read = tail.segment().file().read(buffer, tail.position());
         Invariant.check(
                 read == tail.bytes(),
-                "%d of the %d bytes at %d are there to be made durable",
+                "only %d of the %d bytes at position %d are available to sync",
                 read,
                 tail.bytes(),
                 tail.position());

@@ -78,7 +78,8 @@ public final class JournalReplay {
         long missing = last - oldest + 1 - frames.size();
         if (missing > 0) {
             damage =
-                    "%d of the %d frames that count are damaged: what they kept is lost on this broker unless its segments have it"
+                    ("%d of the %d required frames are damaged: their data is lost on this broker unless the"
+                                    + " segments contain it")
                             .formatted(missing, last - oldest + 1);
             return new Replayed(0, 0, damage);
         }
@@ -174,7 +175,7 @@ public final class JournalReplay {
         long sizeBytes = segment.size();
         if (tail.position() > sizeBytes) {
             damage =
-                    "%s ends at %d, before %d where the journal goes on"
+                    "%s ends at %d, but the journal continues at %d"
                             .formatted(segment.path(), sizeBytes, tail.position());
             return;
         }

@@ -293,8 +293,8 @@ final class Appender {
                         Rejection.KAFKA_STORAGE_ERROR,
                         "the disk of "
                                 + state.directory
-                                + " is full: free some space, or lower retention; writes go on by"
-                                + " themselves when there is room ("
+                                + " is full: free some space, or reduce retention; writes resume automatically when space is"
+                                + " available ("
                                 + e.getMessage()
                                 + ")"));
     }
@@ -381,7 +381,7 @@ final class Appender {
                     Rejection.CORRUPT_MESSAGE,
                     "the batch from the leader at offset "
                             + nextOffset
-                            + " was damaged on its way, or on the leader's disk");
+                            + " was corrupted in transit or on the leader's disk");
         }
         // A leader may have compacted its log across the end of this one.
         boolean isGapBeyond = GapBatch.isGap(header) && header.lastOffset() >= nextOffset;
@@ -390,9 +390,8 @@ final class Appender {
                     Rejection.OFFSET_OUT_OF_RANGE,
                     "the leader sent offset "
                             + header.baseOffset()
-                            + ", and "
-                            + nextOffset
-                            + " is the next one here");
+                            + ", but the next local offset is "
+                            + nextOffset);
         }
         return null;
     }

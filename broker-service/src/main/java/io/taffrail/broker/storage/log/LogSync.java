@@ -131,7 +131,9 @@ final class LogSync {
      */
     void abandon(SyncTask task) {
         Invariant.check(
-                task == running, "abandoned a sync to %d that was not begun", task.upToOffset());
+                task == running,
+                "abandoned a sync to %d that was never started",
+                task.upToOffset());
         end();
         durableSegment = null;
         state.isDirectoryDirty = true;
@@ -139,7 +141,9 @@ final class LogSync {
 
     void complete(SyncTask task) {
         Invariant.check(
-                task == running, "completed a sync to %d that was not begun", task.upToOffset());
+                task == running,
+                "completed a sync to %d that was never started",
+                task.upToOffset());
         end();
         state.syncedEpochs = comingEpochs;
         state.syncedStartOffset = comingStartOffset;

@@ -381,7 +381,7 @@ public final class PartitionLog {
     /** A full disk heals by itself; anything else does not. */
     private void guarded(DiskWork work) throws IOException {
         if (failure != null) {
-            throw new IOException("the log in " + state.directory + " has failed before", failure);
+            throw new IOException("the log in " + state.directory + " failed earlier", failure);
         }
         try {
             work.run();

@@ -28,8 +28,7 @@ final class ProducerCheck {
             new Refused(
                     new Rejected(
                             Rejection.INVALID_TXN_STATE,
-                            "the coordinator has not confirmed that the partition is a part of the"
-                                    + " producer's transaction"),
+                            "the coordinator has not confirmed that the partition is part of the producer's transaction"),
                     List.of(),
                     Awaited.COORDINATOR);
 
@@ -102,7 +101,7 @@ final class ProducerCheck {
                                         + header.baseSequence()
                                         + " cannot be the first of producer "
                                         + header.producerId()
-                                        + " in a transaction: what comes before it is missing"))
+                                        + " in a transaction: earlier batches are missing"))
                 : unconfirmed();
     }
 
@@ -119,7 +118,8 @@ final class ProducerCheck {
         if (marker == null) {
             return new Refused(
                     new Rejected(
-                            Rejection.INVALID_RECORD, "the control batch ends no transaction"));
+                            Rejection.INVALID_RECORD,
+                            "the control batch is not a transaction marker"));
         }
         boolean isOfNextEpoch = request.origin() == AppendOrigin.NEXT_EPOCH_MARKER;
         MarkerVerdict verdict = state.producers.checkMarker(header, marker, isOfNextEpoch);
@@ -137,11 +137,11 @@ final class ProducerCheck {
                     new Refused(
                             new Rejected(
                                     Rejection.INVALID_PRODUCER_EPOCH,
-                                    "a marker of epoch "
+                                    "a marker with epoch "
                                             + header.producerEpoch()
-                                            + " cannot end what producer "
+                                            + " cannot complete a transaction of producer "
                                             + header.producerId()
-                                            + " does in a newer one"));
+                                            + " in a newer epoch"));
             case OF_OLD_COORDINATOR ->
                     new Refused(
                             new Rejected(

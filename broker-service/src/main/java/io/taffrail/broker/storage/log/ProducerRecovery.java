@@ -175,7 +175,7 @@ final class ProducerRecovery {
                         segment.file().path(),
                         segment.sizeBytes(),
                         replayedUpTo,
-                        "the segment ends early");
+                        "the segment is truncated");
             }
             AbortedIndex aborted = segment.aborted();
             if (aborted != null && segment.baseOffset() >= unsureFromOffset) {

@@ -52,7 +52,8 @@ final class SegmentReplacement {
             takePlaces(slot, old, covering, with, nowMs);
         } catch (DiskFullException e) {
             // Not to be tried again like a write that found no space: the change is half done.
-            throw new IOException("segments of " + directory + " are replaced in part", e);
+            throw new IOException(
+                    "the segments of " + directory + " are only partially replaced", e);
         }
         return true;
     }

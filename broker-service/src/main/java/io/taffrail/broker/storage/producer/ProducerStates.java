@@ -109,13 +109,13 @@ public final class ProducerStates {
                 ? inOrder(entry, batch)
                 : wrong(
                         Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER,
-                        "sequence "
+                        "out-of-order sequence "
                                 + firstSequence
                                 + " of producer "
                                 + entry.producerId()
                                 + " in epoch "
                                 + epoch
-                                + " does not follow "
+                                + ": it does not follow "
                                 + entry.lastSequence());
     }
 
@@ -129,9 +129,9 @@ public final class ProducerStates {
                         Rejection.INVALID_TXN_STATE,
                         "producer "
                                 + entry.producerId()
-                                + " has a transaction open here since offset "
+                                + " has had an open transaction in this partition since offset "
                                 + entry.txnFirstOffset()
-                                + ", and the batch is not a part of it: end the transaction first");
+                                + ", but the batch is not part of it: commit or abort the transaction first");
     }
 
     private static Verdict wrong(Rejection reason, String message) {

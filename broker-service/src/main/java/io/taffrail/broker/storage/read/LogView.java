@@ -243,7 +243,7 @@ public final class LogView {
                     segment.file().path(),
                     segment.sizeBytes(),
                     startOffset,
-                    "no batch reaches that offset");
+                    "no batch contains that offset");
         }
     }
 
@@ -299,8 +299,7 @@ public final class LogView {
             // Each shows itself to be whole.
         }
         if (proof.position() == position || from == position && !isExpected) {
-            throw new DamagedLogException(
-                    segment.file().path(), position, "the batch is not as it was written");
+            throw new DamagedLogException(segment.file().path(), position, "the batch is corrupt");
         }
         segment.proven().add(from, proof.position());
         return proof.position();
@@ -343,7 +342,10 @@ public final class LogView {
             long end = segment.readableEndOffset();
             if (end < endOffsetOf(slot)) {
                 throw new DamagedLogException(
-                        segment.file().path(), segment.sizeBytes(), end, "the segment ends early");
+                        segment.file().path(),
+                        segment.sizeBytes(),
+                        end,
+                        "the segment is truncated");
             }
         }
     }

@@ -69,7 +69,7 @@ public final class BatchScanner {
         if (length < BatchHeader.SIZE_BYTES - BatchHeader.PREFIX_BYTES
                 || length > left - BatchHeader.PREFIX_BYTES) {
             isCutOff = length > 0;
-            return faulty("length " + length + " does not fit the " + left + " bytes that follow");
+            return faulty("length " + length + " does not match the remaining " + left + " bytes");
         }
         if (header.baseOffset() < offsetMin || header.lastOffsetDelta() < 0) {
             return faulty(

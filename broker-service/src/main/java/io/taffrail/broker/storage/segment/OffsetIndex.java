@@ -138,7 +138,11 @@ public final class OffsetIndex {
             long offset = offsetAt(map, slot);
             long position = positionAt(map, slot);
             if (offset <= lastOffset || position <= lastPosition || position >= segmentBytes) {
-                return "entry " + slot + " of " + count + " does not rise or lies beyond the log";
+                return "entry "
+                        + slot
+                        + " of "
+                        + count
+                        + " is out of order or beyond the end of the log";
             }
             lastOffset = offset;
             lastPosition = position;

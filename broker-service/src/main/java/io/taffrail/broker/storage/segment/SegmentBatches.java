@@ -41,7 +41,7 @@ public final class SegmentBatches {
             do {
                 if (!scanner.next()) {
                     scanner.throwIfFaulty();
-                    throw damaged(endPosition, "no batch reaches offset " + fromOffset);
+                    throw damaged(endPosition, "no batch contains offset " + fromOffset);
                 }
                 nextOffset = scanner.header().nextOffset();
             } while (nextOffset <= fromOffset);
@@ -104,7 +104,7 @@ public final class SegmentBatches {
         bufferPosition = at;
         position = 0;
         if (buffer.limit() < bytes) {
-            throw damaged(at, "the file ends early");
+            throw damaged(at, "the file is truncated");
         }
     }
 
@@ -114,7 +114,7 @@ public final class SegmentBatches {
             return damaged(at, "the batch's checksum does not match");
         }
         return new IOException(
-                "the batch at offset %d has %d bytes, and the heap allows %d: raise TAFFRAIL_HEAP"
+                "the batch at offset %d has %d bytes, but the heap allows %d: increase TAFFRAIL_HEAP"
                         .formatted(nextOffset, sizeBytes, batchBytesMax));
     }
 

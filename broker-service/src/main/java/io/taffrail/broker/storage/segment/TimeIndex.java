@@ -126,7 +126,11 @@ public final class TimeIndex {
             long timestamp = timestampAt(map, slot);
             long offset = offsetAt(map, slot);
             if (timestamp <= lastTimestamp || offset <= lastOffset || offset >= endOffset) {
-                return "entry " + slot + " of " + count + " does not rise or lies beyond the log";
+                return "entry "
+                        + slot
+                        + " of "
+                        + count
+                        + " is out of order or beyond the end of the log";
             }
             lastTimestamp = timestamp;
             lastOffset = offset;

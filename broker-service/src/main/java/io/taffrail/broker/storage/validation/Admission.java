@@ -21,7 +21,7 @@ public final class Admission {
             new Refused(
                     new Rejected(
                             Rejection.INVALID_RECORD,
-                            "the schemas of a batch before it are unknown"),
+                            "the schemas of an earlier batch are unknown"),
                     List.of(),
                     Awaited.SCHEMAS);
 
@@ -72,10 +72,9 @@ public final class Admission {
                 : new Refused(
                         new Rejected(
                                 Rejection.FENCED_LEADER_EPOCH,
-                                "the coordinator writes for epoch "
+                                "the coordinator wrote with leader epoch "
                                         + header.partitionLeaderEpoch()
-                                        + ", and "
-                                        + leaderEpoch
-                                        + " is current"));
+                                        + ", but the current epoch is "
+                                        + leaderEpoch));
     }
 }

@@ -63,7 +63,7 @@ public final class BatchValidator {
             return new Rejected(
                     Rejection.CORRUPT_MESSAGE,
                     sizeBytes
-                            + " bytes are not a record batch, whose header alone has "
+                            + " bytes is too short for a record batch, whose header alone has "
                             + BatchHeader.SIZE_BYTES);
         }
         header.wrap(batches, position);
@@ -79,8 +79,7 @@ public final class BatchValidator {
             return invalid(
                     "magic "
                             + header.magic()
-                            + " is not 2: records of the older formats are not taken, upgrade the"
-                            + " client");
+                            + " is not 2: older message formats are not supported, upgrade the client");
         }
         if (header.batchLength() < BatchHeader.SIZE_BYTES - BatchHeader.PREFIX_BYTES
                 || header.batchLength() > sizeBytes - BatchHeader.PREFIX_BYTES) {
@@ -88,13 +87,13 @@ public final class BatchValidator {
                     Rejection.CORRUPT_MESSAGE,
                     "batch length "
                             + header.batchLength()
-                            + " does not fit the "
+                            + " does not match the "
                             + sizeBytes
-                            + " bytes that came");
+                            + " bytes received");
         }
         if (header.sizeInBytes() != sizeBytes) {
             return invalid(
-                    "a request holds exactly one batch for a partition, and "
+                    "a request must contain exactly one batch per partition, but "
                             + (sizeBytes - header.sizeInBytes())
                             + " bytes follow the first");
         }
@@ -105,9 +104,9 @@ public final class BatchValidator {
         if (!header.isCrcValid()) {
             return new Rejected(
                     Rejection.CORRUPT_MESSAGE,
-                    "the batch's checksum is not "
+                    "the batch does not match its checksum "
                             + Integer.toHexString(header.crc())
-                            + ": it was damaged on its way, send it again");
+                            + ": it was corrupted in transit, send it again");
         }
         return validateFields(origin);
     }
@@ -118,14 +117,15 @@ public final class BatchValidator {
                     Rejection.MESSAGE_TOO_LARGE,
                     "a batch of "
                             + sizeBytes
-                            + " bytes is over max.message.bytes "
+                            + " bytes exceeds max.message.bytes "
                             + config.maxMessageBytes()
-                            + ": raise it on the topic, or send smaller batches");
+                            + ": increase it on the topic, or send smaller batches");
         }
         if (config.isCompacted() && sizeBytes > heap.appendedBatchBytes()) {
             return new Rejected(
                     Rejection.MESSAGE_TOO_LARGE,
-                    "a batch of %d bytes is over the %d that this broker can compact in its heap: raise TAFFRAIL_HEAP, or send smaller batches"
+                    ("a batch of %d bytes exceeds the %d bytes that this broker can compact in its heap: increase"
+                                    + " TAFFRAIL_HEAP, or send smaller batches")
                             .formatted(sizeBytes, heap.appendedBatchBytes()));
         }
         if (sizeBytes > config.segmentBytes()) {
@@ -133,9 +133,9 @@ public final class BatchValidator {
                     Rejection.RECORD_LIST_TOO_LARGE,
                     "a batch of "
                             + sizeBytes
-                            + " bytes is over segment.bytes "
+                            + " bytes exceeds segment.bytes "
                             + config.segmentBytes()
-                            + ": raise it on the topic, or send smaller batches");
+                            + ": increase it on the topic, or send smaller batches");
         }
         return null;
     }
@@ -147,20 +147,19 @@ public final class BatchValidator {
             return invalid(
                     "record count "
                             + count
-                            + " and last offset delta "
-                            + header.lastOffsetDelta()
-                            + " do not agree");
+                            + " does not match last offset delta "
+                            + header.lastOffsetDelta());
         }
         if (isClient && header.isControl()) {
-            return invalid("control records are written by coordinators only");
+            return invalid("only coordinators can write control records");
         }
         if (header.isLogAppendTime()) {
             return new Rejected(
                     Rejection.INVALID_TIMESTAMP,
-                    "the timestamp type LogAppendTime is the broker's to set, not the producer's");
+                    "producers cannot set the timestamp type LogAppendTime; the broker sets it");
         }
         if (header.hasDeleteHorizon()) {
-            return invalid("a delete horizon is the compactor's to set, not the producer's");
+            return invalid("producers cannot set a delete horizon; compaction sets it");
         }
         if (isClient
                 && header.hasProducerId()
@@ -168,19 +167,19 @@ public final class BatchValidator {
             return invalid(
                     "producer "
                             + header.producerId()
-                            + " came with epoch "
+                            + " sent epoch "
                             + header.producerEpoch()
                             + " and sequence "
                             + header.baseSequence()
-                            + "; both start at 0");
+                            + "; neither may be negative");
         }
         if (isClient && !header.hasProducerId() && header.isTransactional()) {
-            return invalid("a transactional batch needs a producer id");
+            return invalid("a transactional batch requires a producer id");
         }
         if (Compression.forId(header.compressionId()) == null) {
             return new Rejected(
                     Rejection.UNSUPPORTED_COMPRESSION_TYPE,
-                    "compression " + header.compressionId() + " is not one of 0 to 4");
+                    "unknown compression type " + header.compressionId() + ": expected 0 to 4");
         }
         return null;
     }
@@ -293,7 +292,7 @@ public final class BatchValidator {
         try {
             return recompressor.recompress(batch, wanted, sizeBytesMax);
         } catch (CorruptBatchException e) {
-            throw new IllegalStateException("a batch that was just read does not unpack", e);
+            throw new IllegalStateException("a batch that was just read cannot be decompressed", e);
         }
     }
 
@@ -301,11 +300,11 @@ public final class BatchValidator {
     public Rejected tooLargeAsStored(LogConfig config) {
         return new Rejected(
                 Rejection.MESSAGE_TOO_LARGE,
-                "packed as the topic's compression.type asks, the batch is over max.message.bytes "
+                "after recompression to the topic's compression.type, the batch exceeds max.message.bytes "
                         + config.maxMessageBytes()
                         + " or segment.bytes "
                         + config.segmentBytes()
-                        + ": raise them on the topic, or send smaller batches"
+                        + ": increase them on the topic, or send smaller batches"
                         + (config.isCompacted()
                                 ? "; on a compacted topic TAFFRAIL_HEAP also limits it, to "
                                         + heap.appendedBatchBytes()

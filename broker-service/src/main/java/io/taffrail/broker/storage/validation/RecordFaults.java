@@ -27,7 +27,7 @@ final class RecordFaults {
 
     void addKeyless(int index) {
         isFinal = true;
-        add(index, "has no key, which a compacted topic asks of every record");
+        add(index, "has no key, which a compacted topic requires");
     }
 
     void addTimestamp(int index, long timestamp, long oldest, long newest) {
@@ -37,7 +37,8 @@ final class RecordFaults {
         add(
                 index,
                 isDescribed
-                        ? "has the timestamp %d, which is not within %d and %d: see message.timestamp.before.max.ms and message.timestamp.after.max.ms"
+                        ? ("has timestamp %d, which is outside the range %d to %d: see message.timestamp.before.max.ms"
+                                        + " and message.timestamp.after.max.ms")
                                 .formatted(timestamp, oldest, newest)
                         : "");
     }
@@ -72,7 +73,7 @@ final class RecordFaults {
     Rejected rejected() {
         var message = new StringBuilder();
         if (count > 1) {
-            message.append(count).append(" records were refused, and the batch with them: ");
+            message.append(count).append(" records are invalid, so the batch was rejected: ");
         }
         for (int i = 0; i < Math.min(TOLD_MAX, named.size()); i++) {
             message.append(i == 0 ? "" : "; ").append(named.get(i).message());

@@ -109,7 +109,7 @@ class LogDirectoryTest {
     @Test
     void aDirectoryIsUsedOnceAndByItsOwnNode() throws IOException {
         LogDirectory held = open();
-        assertThatThrownBy(this::open).hasMessageContaining("held by another node");
+        assertThatThrownBy(this::open).hasMessageContaining("locked by another node");
         held.close(name -> -1);
         assertThatThrownBy(() ->
                         LogDirectory.open(
@@ -128,8 +128,7 @@ class LogDirectoryTest {
         Files.writeString(identity, Files.readString(identity).replace("version=1", "version=2"));
         assertThatThrownBy(this::open)
                 .hasMessage(
-                        "%s is of format version 2, and this version of Taffrail reads 1: start the"
-                                + " one that wrote it",
+                        "%s has format version 2, but this version of Taffrail reads 1: start the version that wrote it",
                         identity);
     }
 

@@ -105,7 +105,7 @@ class BatchValidatorTest {
         ByteBuffer batch = batchAt(NOW_MS);
         setAttribute(batch, 0x08);
 
-        assertRefused(batch, CONFIG, Rejection.INVALID_TIMESTAMP, "the broker's to set");
+        assertRefused(batch, CONFIG, Rejection.INVALID_TIMESTAMP, "producers cannot set");
     }
 
     @Test
@@ -141,15 +141,14 @@ class BatchValidatorTest {
         }
         ByteBuffer batch = writer.build();
 
-        assertRefused(batch, compacted(), Rejection.INVALID_RECORD, "100 records were refused");
+        assertRefused(batch, compacted(), Rejection.INVALID_RECORD, "100 records are invalid");
         assertThat(validator.recordFaults())
                 .hasSize(100)
                 .allMatch(fault -> fault.index() % 3 == 0)
                 .first()
                 .isEqualTo(
                         new RecordFault(
-                                0,
-                                "record 0 has no key, which a compacted topic asks of every record"));
+                                0, "record 0 has no key, which a compacted topic requires"));
         validate(batchAt(NOW_MS), compacted());
         assertThat(validator.recordFaults()).isEmpty();
     }
@@ -216,11 +215,11 @@ class BatchValidatorTest {
     void theCountsMustAgreeWithTheRecordsThemselves() {
         ByteBuffer more = batchAt(NOW_MS, NOW_MS);
         counts(more, 3);
-        assertRefused(more, CONFIG, Rejection.INVALID_RECORD, "ends early");
+        assertRefused(more, CONFIG, Rejection.INVALID_RECORD, "is truncated");
 
         ByteBuffer fewer = batchAt(NOW_MS, NOW_MS);
         counts(fewer, 1);
-        assertRefused(fewer, CONFIG, Rejection.INVALID_RECORD, "bytes follow the last");
+        assertRefused(fewer, CONFIG, Rejection.INVALID_RECORD, "trailing bytes after the last");
     }
 
     @Test
@@ -255,7 +254,7 @@ class BatchValidatorTest {
     void controlBatchesComeFromCoordinatorsOnly() {
         ByteBuffer batch = control();
 
-        assertRefused(batch, CONFIG, Rejection.INVALID_RECORD, "coordinators only");
+        assertRefused(batch, CONFIG, Rejection.INVALID_RECORD, "only coordinators");
         assertThat(validator.validate(batch, AppendOrigin.COORDINATOR, CONFIG, NOW_MS)).isNull();
     }
 
@@ -280,7 +279,8 @@ class BatchValidatorTest {
     void lessThanAHeaderIsNoBatch() {
         ByteBuffer cut = batchAt(NOW_MS).limit(BatchHeader.SIZE_BYTES - 1);
 
-        assertRefused(cut, CONFIG, Rejection.CORRUPT_MESSAGE, "60 bytes are not a record batch");
+        assertRefused(
+                cut, CONFIG, Rejection.CORRUPT_MESSAGE, "60 bytes is too short for a record batch");
     }
 
     @Test
@@ -288,7 +288,8 @@ class BatchValidatorTest {
         for (short[] pair : new short[][] {{-1, 0}, {0, -1}}) {
             var writer = new BatchWriter(Compression.NONE, 1 << 20).producer(7, pair[0], pair[1]);
             writer.append(NOW_MS, KEY, VALUE, List.of());
-            assertRefused(writer.build(), CONFIG, Rejection.INVALID_RECORD, "both start at 0");
+            assertRefused(
+                    writer.build(), CONFIG, Rejection.INVALID_RECORD, "neither may be negative");
         }
     }
 
@@ -297,7 +298,7 @@ class BatchValidatorTest {
         var writer = new BatchWriter(Compression.NONE, 1 << 20).transactional();
         writer.append(NOW_MS, KEY, VALUE, List.of());
 
-        assertRefused(writer.build(), CONFIG, Rejection.INVALID_RECORD, "needs a producer id");
+        assertRefused(writer.build(), CONFIG, Rejection.INVALID_RECORD, "requires a producer id");
     }
 
     @Test
@@ -305,7 +306,7 @@ class BatchValidatorTest {
         ByteBuffer batch = batchAt(NOW_MS);
         setAttribute(batch, 0x40);
 
-        assertRefused(batch, CONFIG, Rejection.INVALID_RECORD, "compactor");
+        assertRefused(batch, CONFIG, Rejection.INVALID_RECORD, "compaction sets it");
     }
 
     @Test
@@ -314,7 +315,10 @@ class BatchValidatorTest {
         setAttribute(batch, 5);
 
         assertRefused(
-                batch, CONFIG, Rejection.UNSUPPORTED_COMPRESSION_TYPE, "compression 5 is not");
+                batch,
+                CONFIG,
+                Rejection.UNSUPPORTED_COMPRESSION_TYPE,
+                "unknown compression type 5");
     }
 
     @Test

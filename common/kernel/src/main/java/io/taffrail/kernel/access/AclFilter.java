@@ -51,7 +51,7 @@ public record AclFilter(
                     return patterns;
                 }
             }
-            throw new IllegalArgumentException("there is no type of pattern " + code);
+            throw new IllegalArgumentException("unknown pattern type " + code);
         }
     }
 

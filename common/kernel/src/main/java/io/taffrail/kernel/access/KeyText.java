@@ -51,7 +51,7 @@ public record KeyText(String id, String secret) {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes(secret));
             return Base64.getEncoder().encodeToString(hash);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 

@@ -40,7 +40,7 @@ public enum Operation {
                 return operation;
             }
         }
-        throw new IllegalArgumentException("there is no operation " + code);
+        throw new IllegalArgumentException("unknown operation " + code);
     }
 
     /** A user who may do one of these may do this as well: to read a topic is to know of it. */

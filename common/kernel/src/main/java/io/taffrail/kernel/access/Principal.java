@@ -34,7 +34,7 @@ public record Principal(String type, String name) implements Comparable<Principa
         int colon = text.indexOf(':');
         if (colon <= 0 || colon == text.length() - 1) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not a principal: write User:NAME, as in User:alice");
+                    "invalid principal '" + text + "': use User:NAME, for example User:alice");
         }
         return new Principal(text.substring(0, colon), text.substring(colon + 1));
     }

@@ -32,6 +32,6 @@ public enum ResourceKind {
                 return kind;
             }
         }
-        throw new IllegalArgumentException("there is no kind of resource " + code);
+        throw new IllegalArgumentException("unknown resource type " + code);
     }
 }

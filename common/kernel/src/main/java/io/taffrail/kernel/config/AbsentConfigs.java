@@ -41,7 +41,7 @@ final class AbsentConfigs {
                             "set taffrail.broker.log-directories and taffrail.controller.data-dir, or --data"),
                     new Absence(
                             List.of("node.id", "broker.id", "broker.rack", "process.roles"),
-                            "set taffrail.broker.node-id and rack, and start the service that you want"),
+                            "set taffrail.broker.node-id and rack, and start the service for the role"),
                     new Absence(
                             List.of(
                                     "controller.quorum.voters",
@@ -50,10 +50,10 @@ final class AbsentConfigs {
                             "set taffrail.controller.peers and taffrail.broker.controllers"),
                     new Absence(
                             List.of("zookeeper."),
-                            "the controllers keep the metadata, and there is no ZooKeeper"),
+                            "the controllers store the metadata; ZooKeeper is not used"),
                     new Absence(
                             List.of("inter.broker.protocol.version", "log.message.format.version"),
-                            "nodes of different builds work together without it"),
+                            "nodes of different versions interoperate without it"),
                     new Absence(
                             List.of(
                                     "ssl.engine.factory.class",
@@ -62,10 +62,10 @@ final class AbsentConfigs {
                                     "ssl.trustmanager.algorithm",
                                     "ssl.secure.random.implementation",
                                     "security.providers"),
-                            "listeners encrypt as the Java does that runs the node"),
+                            "listeners use the TLS implementation of the node's JVM"),
                     new Absence(
                             List.of("sasl.kerberos."),
-                            "there is no Kerberos: use SCRAM-SHA-512, OAUTHBEARER or client certificates"),
+                            "Kerberos is not supported: use SCRAM-SHA-512, OAUTHBEARER or client certificates"),
                     new Absence(
                             List.of(
                                     "sasl.client.callback.handler.class",
@@ -76,18 +76,19 @@ final class AbsentConfigs {
                                     "sasl.oauthbearer.assertion.",
                                     "sasl.oauthbearer.token.endpoint.url",
                                     "sasl.oauthbearer.header.urlencode"),
-                            "nodes sign in to each other with the secret in taffrail.security.node-secret-file"),
+                            "nodes authenticate to each other with the secret in taffrail.security.node-secret-file"),
                     new Absence(
                             List.of(
                                     "principal.builder.class",
                                     "sasl.oauthbearer.jwt.validator.class"),
-                            "no class of yours is loaded: ssl.principal.mapping.rules and sasl.oauthbearer.sub.claim.name say who a client is"),
+                            "custom classes are not loaded: ssl.principal.mapping.rules and"
+                                    + " sasl.oauthbearer.sub.claim.name determine the principal"),
                     new Absence(
                             List.of("delegation.token."),
-                            "there are no delegation tokens: give each program a user of its own"),
+                            "delegation tokens are not supported: create a user for each application"),
                     new Absence(
                             List.of("listener.name."),
-                            "of the settings of listeners, those that begin with ssl. or sasl. can differ between them"),
+                            "only settings with the prefix ssl. or sasl. can be set per listener"),
                     new Absence(
                             List.of(
                                     "max.connections",
@@ -97,7 +98,8 @@ final class AbsentConfigs {
                                     "connections.max.idle.ms",
                                     "fetch.max.bytes",
                                     "queued.max.request.bytes"),
-                            "memory bounds what is read from connections, and the quota connection_creation_rate of an address how often it connects"),
+                            "available memory limits what is read from connections, and the connection_creation_rate"
+                                    + " quota limits how often an IP address connects"),
                     new Absence(
                             List.of(
                                     "quota.",
@@ -105,40 +107,40 @@ final class AbsentConfigs {
                                     "replication.quota.",
                                     "alter.log.dirs.replication.quota.",
                                     "client.quota.callback.class"),
-                            "quotas look back for 10 seconds; kafka-configs sets them for users, client ids and addresses"),
+                            "the quota window is 10 seconds; set quotas for users, client ids and IP addresses with"
+                                    + " kafka-configs"),
                     new Absence(
                             List.of(
                                     "create.topic.policy.class.name",
                                     "alter.config.policy.class.name"),
-                            "no class of yours is loaded: check topics before you create them"),
+                            "custom policy classes are not loaded: validate topics before you create them"),
                     new Absence(
                             List.of("remote.", "follower.fetch.last.tiered.offset.enable"),
-                            "segments stay on the brokers' own disks"),
+                            "tiered storage is not supported; segments stay on the brokers' local disks"),
                     new Absence(
                             List.of(
                                     "transaction.abort.timed.out.transaction.cleanup.interval.ms",
                                     "transaction.partition.verification.enable",
                                     "transaction.state.log.load.buffer.size",
                                     "add.partitions.to.txn."),
-                            "transactions are aborted at their timeout, and each partition is always verified"),
+                            "transactions are aborted at their timeout, and partition verification is always enabled"),
                     new Absence(
                             List.of("transaction.two.phase.commit.enable"),
-                            "no other coordinator can take part in a transaction"),
+                            "two-phase commit with an external coordinator is not supported"),
                     new Absence(
                             List.of("group.share.", "share.", "group.streams."),
-                            "there are consumer groups, and no share groups or streams groups"),
+                            "share groups and streams groups are not supported; use consumer groups"),
                     new Absence(
                             List.of("group.coordinator.rebalance.protocols"),
-                            "groups speak the classic and the consumer protocol"),
+                            "groups always support the classic and consumer protocols"),
                     new Absence(
                             List.of("internal.", "unstable.", "controller.performance."),
-                            "it is for those who develop Kafka"),
+                            "it is an internal setting for Kafka development"),
                     new Absence(
-                            List.of("telemetry.max.bytes"),
-                            "clients cannot send their metrics here"),
+                            List.of("telemetry.max.bytes"), "client telemetry is not supported"),
                     new Absence(
                             List.of("cordoned.log.dirs", "config.providers"),
-                            "write the value itself, and drain a broker before you empty its disk"));
+                            "set the value directly, and drain a broker before you empty its disk"));
 
     private AbsentConfigs() {}
 

@@ -39,7 +39,8 @@ public final class AccessConfigs {
                                 STRING,
                                 "",
                                 anyOf(STANDARD_AUTHORIZER),
-                                "With Kafka's StandardAuthorizer, ACLs say who may do what; without it, everybody may do everything.",
+                                "Set to Kafka's StandardAuthorizer to enforce ACLs. Without an authorizer, all operations"
+                                        + " are allowed.",
                                 List.of(),
                                 ConfigUse.AT_START))
                 .with(
@@ -48,7 +49,7 @@ public final class AccessConfigs {
                                 STRING,
                                 "",
                                 any(),
-                                "Who may do everything, whatever ACLs there are, as User:alice;User:bob.",
+                                "The principals that have full access regardless of ACLs, for example User:alice;User:bob.",
                                 List.of(),
                                 ConfigUse.AT_START))
                 .with(
@@ -57,7 +58,7 @@ public final class AccessConfigs {
                                 BOOLEAN,
                                 "false",
                                 any(),
-                                "Whether everybody may use a resource that no ACL is about.",
+                                "Whether all users can access a resource that has no ACLs.",
                                 List.of(),
                                 ConfigUse.AT_START));
     }

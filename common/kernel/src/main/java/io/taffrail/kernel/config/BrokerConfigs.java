@@ -78,7 +78,7 @@ public final class BrokerConfigs {
     public static ConfigKey key(String name) {
         ConfigKey key = CATALOGUE.find(name);
         if (key == null) {
-            throw new IllegalArgumentException(name + " is not a setting of brokers");
+            throw new IllegalArgumentException(name + " is not a broker setting");
         }
         return key;
     }
@@ -110,7 +110,7 @@ public final class BrokerConfigs {
             ConfigUse use = key == null ? ConfigUse.TOLD : key.use();
             if (use != ConfigUse.TOLD && !use.isChangeable()) {
                 return refused(
-                        "%s cannot be changed while brokers run: set it in their properties files and start them again",
+                        "%s cannot be changed dynamically: set it in the brokers' properties files and restart them",
                         name);
             }
         }
@@ -120,7 +120,7 @@ public final class BrokerConfigs {
     private static Optional<Rejected> unknown(String name) {
         String remedy = AbsentConfigs.remedy(name);
         return remedy == null
-                ? refused("%s is not a setting of brokers: check its name", name)
+                ? refused("%s is not a broker setting: check the name", name)
                 : refused("%s cannot be set here: %s", name, remedy);
     }
 
@@ -136,25 +136,26 @@ public final class BrokerConfigs {
                                 BOOLEAN,
                                 true,
                                 any(),
-                                "Whether a topic that a client asks for is created when it does not exist.")
+                                "Whether to create a topic automatically when a client requests one that does not exist.")
                         .with(
                                 AUTO_LEADER_REBALANCE_ENABLE,
                                 BOOLEAN,
                                 true,
                                 any(),
-                                "Whether the controller moves leadership back to the preferred replicas from time to time.")
+                                "Whether the controller periodically moves leadership back to the preferred replicas.")
                         .with(
                                 BROKER_DRAIN,
                                 BOOLEAN,
                                 false,
                                 any(),
-                                "Whether this broker gives up every partition that another one can lead. It goes on replicating. Set it for one broker at a time; it outlives restarts.")
+                                "Whether this broker gives up leadership of every partition that another broker can lead. It"
+                                        + " continues to replicate. Set it on one broker at a time; it persists across restarts.")
                         .with(
                                 LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS,
                                 INT,
                                 300,
                                 atLeast(1),
-                                "How often the controller looks whether leadership is balanced; a change holds from the next look on.")
+                                "How often the controller checks the leader balance. A change takes effect after the next check.")
                         .with(
                                 LEADER_IMBALANCE_PER_BROKER_PERCENTAGE,
                                 INT,
@@ -166,31 +167,34 @@ public final class BrokerConfigs {
                                 LONG,
                                 Long.MAX_VALUE,
                                 atLeast(0),
-                                "How many bytes a second this broker sends, as a leader, to replicas that are catching up and are named in their topic's leader.replication.throttled.replicas.")
+                                "The maximum bytes per second that this broker sends, as leader, to replicas that are"
+                                        + " catching up and are listed in their topic's leader.replication.throttled.replicas.")
                         .with(
                                 FOLLOWER_REPLICATION_THROTTLED_RATE,
                                 LONG,
                                 Long.MAX_VALUE,
                                 atLeast(0),
-                                "How many bytes a second this broker fetches for replicas that are catching up and are named in their topic's follower.replication.throttled.replicas.")
+                                "The maximum bytes per second that this broker fetches for replicas that are catching up and"
+                                        + " are listed in their topic's follower.replication.throttled.replicas.")
                         .with(
                                 REPLICA_LAG_TIME_MAX_MS,
                                 LONG,
                                 10_000,
                                 atLeast(1),
-                                "How long a follower may lack something that its leader has before it is no longer in sync.")
+                                "How long a follower can lag behind its leader before it is removed from the ISR.")
                         .with(
                                 REPLICA_SELECTOR_CLASS,
                                 STRING,
                                 RACK_AWARE_SELECTOR,
                                 oneOf(RACK_AWARE_SELECTOR, LEADER_SELECTOR),
-                                "Where consumers that name their rack (client.rack) read: at an in-sync replica in that rack, or always at the leader.")
+                                "Selects where consumers that set client.rack fetch from: an in-sync replica in that rack,"
+                                        + " or always the leader.")
                         .with(
                                 DEFAULT_REPLICATION_FACTOR,
                                 INT,
                                 1,
                                 atLeast(1),
-                                "How many replicas the partitions of a topic get that is created without a number.")
+                                "The replication factor of topics created without one.")
                         .with(
                                 DELETE_TOPIC_ENABLE,
                                 BOOLEAN,
@@ -202,26 +206,28 @@ public final class BrokerConfigs {
                                 LONG,
                                 300_000,
                                 atLeast(1),
-                                "How often logs are looked through for segments that retention no longer keeps, in milliseconds.")
+                                "How often to check for segments that have exceeded retention, in milliseconds.")
                         .with(
                                 PRODUCER_ID_EXPIRATION_MS,
                                 INT,
                                 86_400_000,
                                 atLeast(1),
-                                "How long a partition remembers an idempotent producer after its last append, in milliseconds. A retry that comes later is stored again.")
+                                "How long a partition retains an idempotent producer's state after its last append, in"
+                                        + " milliseconds. A later retry is stored as a duplicate.")
                         .with(
                                 NUM_PARTITIONS,
                                 INT,
                                 1,
                                 atLeast(1),
-                                "How many partitions a topic gets that is created without a number.");
+                                "The number of partitions of topics created without a partition count.");
         catalogue.with(
                 new ConfigKey(
                         BROKER_SESSION_TIMEOUT_MS,
                         INT,
                         "2000",
                         atLeast(100),
-                        "How many milliseconds a broker or gateway may be silent before its controller counts it as dead.",
+                        "How long the controller waits for a heartbeat before it considers a broker or gateway dead,"
+                                + " in milliseconds.",
                         List.of(),
                         ConfigUse.AT_START));
         AccessConfigs.addTo(catalogue);

@@ -35,7 +35,7 @@ public final class CleanerConfigs {
                                 BOOLEAN,
                                 "true",
                                 any(),
-                                "Whether the broker compacts the logs of topics that ask for it.",
+                                "Whether the broker compacts topics whose cleanup.policy includes compact.",
                                 List.of(),
                                 ConfigUse.AT_START))
                 .with(
@@ -43,36 +43,39 @@ public final class CleanerConfigs {
                         INT,
                         1,
                         atLeast(0),
-                        "How many logs a broker compacts at the same time.")
+                        "The number of logs that a broker compacts concurrently.")
                 .with(
                         BACKOFF_MS,
                         LONG,
                         15_000,
                         atLeast(0),
-                        "How many milliseconds the broker waits between two looks for logs to compact, when it found none.")
+                        "How long to wait before checking again when there are no logs to compact, in milliseconds.")
                 .with(
                         DEDUPE_BUFFER_SIZE,
                         LONG,
                         134_217_728,
                         atLeast(1),
-                        "How many bytes all compactions together may take for the keys that they have seen, 24 for a key. A log with more keys is compacted in several passes. An eighth of the heap is the most that is taken.")
+                        "The total memory for key deduplication across all compactions, in bytes (24 per key). A log"
+                                + " with more keys is compacted in several passes. At most an eighth of the heap is used.")
                 .with(
                         IO_BUFFER_LOAD_FACTOR,
                         DOUBLE,
                         0.9,
                         between(0.1, 0.99),
-                        "How full the memory for keys may become, as a share. A fuller one takes more keys in a pass and finds each more slowly.")
+                        "The load factor of the deduplication buffer. A higher value fits more keys in a pass but"
+                                + " makes lookups slower.")
                 .with(
                         IO_BUFFER_SIZE,
                         INT,
                         524_288,
                         atLeast(0),
-                        "How many bytes a compaction reads or writes at once. It takes more when a batch is larger.")
+                        "The size of a compaction's read and write buffers, in bytes. A buffer grows to fit a larger"
+                                + " batch.")
                 .with(
                         IO_MAX_BYTES_PER_SECOND,
                         DOUBLE,
                         Double.MAX_VALUE,
                         atLeast(0),
-                        "How many bytes a second all compactions together read and write at most.");
+                        "The maximum combined read and write rate of all compactions, in bytes per second.");
     }
 }

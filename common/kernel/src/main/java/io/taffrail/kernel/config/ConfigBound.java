@@ -74,17 +74,17 @@ public sealed interface ConfigBound {
                     value.equals(only.value())
                             ? Optional.empty()
                             : Optional.of(
-                                    "is not available: leave it at %s (%s)"
+                                    "is not supported: leave it at %s (%s)"
                                             .formatted(only.value(), only.why()));
         };
     }
 
     private static Optional<String> outside(Range range, double value) {
         if (value < range.min()) {
-            return Optional.of("is below %s: raise it".formatted(plain(range.min())));
+            return Optional.of("is below the minimum of %s".formatted(plain(range.min())));
         }
         if (value > range.max()) {
-            return Optional.of("is above %s: lower it".formatted(plain(range.max())));
+            return Optional.of("is above the maximum of %s".formatted(plain(range.max())));
         }
         return Optional.empty();
     }

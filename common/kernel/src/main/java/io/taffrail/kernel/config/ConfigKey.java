@@ -117,9 +117,9 @@ public record ConfigKey(
     private String description() {
         return switch (type) {
             case BOOLEAN -> "true or false";
-            case SHORT -> "a whole number of 16 bits";
-            case INT -> "a whole number of 32 bits";
-            case LONG -> "a whole number";
+            case SHORT -> "a 16-bit integer";
+            case INT -> "a 32-bit integer";
+            case LONG -> "an integer";
             case DOUBLE -> "a number";
             case STRING, PASSWORD, LIST -> "text";
         };

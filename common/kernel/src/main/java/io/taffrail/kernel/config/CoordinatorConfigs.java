@@ -70,37 +70,41 @@ public final class CoordinatorConfigs {
                         INT,
                         50,
                         atLeast(1),
-                        "How many partitions __consumer_offsets is created with. Each is a shard of groups, and a group's shard follows from this number, so it stays what it was at the creation.")
+                        "The number of partitions of __consumer_offsets. Groups are mapped to coordinator partitions"
+                                + " by this number, so it is fixed when the topic is created.")
                 .with(
                         OFFSETS_TOPIC_REPLICATION_FACTOR,
                         SHORT,
                         3,
                         atLeast(1),
-                        "How many replicas __consumer_offsets is created with; until so many brokers are there, it is not created.")
+                        "The replication factor of __consumer_offsets. The topic is not created until this many"
+                                + " brokers are available.")
                 .with(
                         OFFSETS_TOPIC_SEGMENT_BYTES,
                         INT,
                         104_857_600,
                         atLeast(1),
-                        "The segment.bytes that __consumer_offsets is created with; small segments are compacted and read sooner.")
+                        "The segment.bytes that __consumer_offsets is created with. Smaller segments are compacted"
+                                + " sooner and load faster.")
                 .with(
                         OFFSETS_RETENTION_MINUTES,
                         INT,
                         10_080,
                         atLeast(1),
-                        "How many minutes a committed offset is kept after its group has become empty, or has unsubscribed from the topic.")
+                        "How long committed offsets are retained after their group becomes empty or unsubscribes"
+                                + " from the topic, in minutes.")
                 .with(
                         OFFSETS_RETENTION_CHECK_INTERVAL_MS,
                         LONG,
                         600_000,
                         atLeast(1),
-                        "How often it is looked for offsets that are kept no longer, in milliseconds.")
+                        "How often to check for expired offsets, in milliseconds.")
                 .with(
                         OFFSET_METADATA_MAX_BYTES,
                         INT,
                         4096,
                         any(),
-                        "How many bytes of text may be committed with an offset.");
+                        "The maximum size of the metadata committed with an offset, in bytes.");
     }
 
     private static void classicGroups(ConfigCatalogue.Builder catalogue) {
@@ -110,25 +114,25 @@ public final class CoordinatorConfigs {
                         INT,
                         6_000,
                         any(),
-                        "The shortest session timeout, in milliseconds, that a member of a classic group may ask for.")
+                        "The minimum session timeout that a member of a classic group can request, in milliseconds.")
                 .with(
                         GROUP_MAX_SESSION_TIMEOUT_MS,
                         INT,
                         1_800_000,
                         any(),
-                        "The longest session timeout, in milliseconds, that a member of a classic group may ask for.")
+                        "The maximum session timeout that a member of a classic group can request, in milliseconds.")
                 .with(
                         GROUP_INITIAL_REBALANCE_DELAY_MS,
                         INT,
                         3_000,
                         any(),
-                        "How many milliseconds a new classic group waits for more members before it first shares out its partitions.")
+                        "How long a new classic group waits for more members before its first rebalance, in milliseconds.")
                 .with(
                         GROUP_MAX_SIZE,
                         INT,
                         Integer.MAX_VALUE,
                         atLeast(1),
-                        "How many members a classic group may have.");
+                        "The maximum number of members in a classic group.");
     }
 
     private static void consumerGroups(ConfigCatalogue.Builder catalogue) {
@@ -138,54 +142,56 @@ public final class CoordinatorConfigs {
                         INT,
                         45_000,
                         atLeast(1),
-                        "After how many milliseconds without a heartbeat a member of a consumer group counts as gone.")
+                        "How long the coordinator waits for a heartbeat before it removes a consumer group member,"
+                                + " in milliseconds.")
                 .with(
                         CONSUMER_MIN_SESSION_TIMEOUT_MS,
                         INT,
                         45_000,
                         atLeast(1),
-                        "The shortest session timeout, in milliseconds, that a single consumer group may be given.")
+                        "The minimum session timeout that can be set for a consumer group, in milliseconds.")
                 .with(
                         CONSUMER_MAX_SESSION_TIMEOUT_MS,
                         INT,
                         60_000,
                         atLeast(1),
-                        "The longest session timeout, in milliseconds, that a single consumer group may be given.")
+                        "The maximum session timeout that can be set for a consumer group, in milliseconds.")
                 .with(
                         CONSUMER_HEARTBEAT_INTERVAL_MS,
                         INT,
                         5_000,
                         atLeast(1),
-                        "How often the members of a consumer group are told to send heartbeats, in milliseconds.")
+                        "The heartbeat interval of consumer group members, in milliseconds.")
                 .with(
                         CONSUMER_MIN_HEARTBEAT_INTERVAL_MS,
                         INT,
                         5_000,
                         atLeast(1),
-                        "The shortest heartbeat interval, in milliseconds, that a single consumer group may be given.")
+                        "The minimum heartbeat interval that can be set for a consumer group, in milliseconds.")
                 .with(
                         CONSUMER_MAX_HEARTBEAT_INTERVAL_MS,
                         INT,
                         15_000,
                         atLeast(1),
-                        "The longest heartbeat interval, in milliseconds, that a single consumer group may be given.")
+                        "The maximum heartbeat interval that can be set for a consumer group, in milliseconds.")
                 .with(
                         CONSUMER_MAX_SIZE,
                         INT,
                         Integer.MAX_VALUE,
                         atLeast(1),
-                        "How many members a consumer group of the new protocol may have.")
+                        "The maximum number of members in a group that uses the consumer protocol.")
                 .with(
                         CONSUMER_ASSIGNORS,
                         LIST,
                         "uniform,range",
                         oneOf("uniform", "range"),
-                        "Who may share out the partitions of a consumer group; the first one does when a member names none.")
+                        "The available server-side assignors. The first is the default for members that specify none.")
                 .with(
                         CONSUMER_MIGRATION_POLICY,
                         STRING,
                         "bidirectional",
                         oneOf("bidirectional", "upgrade", "downgrade", "disabled"),
-                        "Which groups with members may change between the classic and the new protocol: to the new one (upgrade), back (downgrade), both or none.");
+                        "Whether non-empty groups can migrate from the classic to the consumer protocol (upgrade),"
+                                + " back (downgrade), in both directions or not at all.");
     }
 }

@@ -51,14 +51,15 @@ public final class GroupConfigs {
                             INT,
                             45_000,
                             atLeast(1),
-                            "After how many milliseconds without a heartbeat a member of this consumer group counts as gone.",
+                            "How long the coordinator waits for a heartbeat before it removes a member of this group, in"
+                                    + " milliseconds.",
                             CoordinatorConfigs.CONSUMER_SESSION_TIMEOUT_MS)
                     .with(
                             HEARTBEAT_INTERVAL_MS,
                             INT,
                             5_000,
                             atLeast(1),
-                            "How often the members of this consumer group are told to send heartbeats, in milliseconds.",
+                            "The heartbeat interval of this group's members, in milliseconds.",
                             CoordinatorConfigs.CONSUMER_HEARTBEAT_INTERVAL_MS)
                     .with(
                             new ConfigKey(
@@ -66,7 +67,8 @@ public final class GroupConfigs {
                                     INT,
                                     "1000",
                                     atLeast(0),
-                                    "Taken from Kafka's tools; it has no effect, since partitions are shared out as soon as members change.",
+                                    "Accepted for compatibility with Kafka; it has no effect, because partitions are assigned as"
+                                            + " soon as membership changes.",
                                     List.of(),
                                     ConfigUse.NONE_WHILE_RUNNING))
                     .build();
@@ -81,7 +83,7 @@ public final class GroupConfigs {
     public static ConfigKey key(String name) {
         ConfigKey key = CATALOGUE.find(name);
         if (key == null) {
-            throw new IllegalArgumentException(name + " is not a setting of groups");
+            throw new IllegalArgumentException(name + " is not a group setting");
         }
         return key;
     }
@@ -117,12 +119,12 @@ public final class GroupConfigs {
         int value = Integer.parseInt(text.strip());
         if (value < cluster.brokerInt(bounds.min())) {
             return refused(
-                    "%s %d is below %s %d: raise it",
+                    "%s %d is below %s %d: increase it",
                     bounds.key(), value, bounds.min(), cluster.brokerInt(bounds.min()));
         }
         if (value > cluster.brokerInt(bounds.max())) {
             return refused(
-                    "%s %d is above %s %d: lower it",
+                    "%s %d is above %s %d: decrease it",
                     bounds.key(), value, bounds.max(), cluster.brokerInt(bounds.max()));
         }
         return Optional.empty();
@@ -132,9 +134,8 @@ public final class GroupConfigs {
         boolean isOfOtherGroups = name.startsWith("share.") || name.startsWith("streams.");
         return isOfOtherGroups
                 ? refused(
-                        "%s cannot be set: there are consumer groups here, and no share groups or streams groups",
-                        name)
-                : refused("%s is not a setting of groups: check its name", name);
+                        "%s cannot be set: share groups and streams groups are not supported", name)
+                : refused("%s is not a group setting: check the name", name);
     }
 
     private static Optional<Rejected> refused(String message, Object... values) {

@@ -88,21 +88,22 @@ public final class ListenerConfigs {
                 LIST,
                 "PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT,SASL_SSL:SASL_SSL",
                 any(),
-                "The protocol of each listener, as NAME:PROTOCOL. The listener of a node without `listeners` is called KAFKA.");
+                "The security protocol of each listener, as NAME:PROTOCOL. If `listeners` is not set, the"
+                        + " listener is named KAFKA.");
         add(
                 all,
                 INTER_BROKER_LISTENER_NAME,
                 STRING,
                 "",
                 any(),
-                "The listener that nodes use among themselves; the first one of `listeners` if it is not set.");
+                "The listener for communication between nodes. Defaults to the first of `listeners`.");
         add(
                 all,
                 CONTROLLER_LISTENER_NAMES,
                 LIST,
                 "CONTROLLER",
                 any(),
-                "The listener of controllers.");
+                "The listener that controllers use.");
     }
 
     private static void certificates(ConfigCatalogue.Builder all) {
@@ -112,58 +113,59 @@ public final class ListenerConfigs {
                 STRING,
                 "JKS",
                 any(),
-                "The format of the node's own certificate and key: PEM, PKCS12 or JKS.");
+                "The format of the key store: PEM, PKCS12 or JKS.");
         add(
                 all,
                 "ssl.keystore.location",
                 STRING,
                 "",
                 any(),
-                "The file with the node's own certificate and key. It is read again when it changes.");
-        add(all, "ssl.keystore.password", PASSWORD, "", any(), "The password of that file.");
+                "The key store file with the node's certificate and private key. It is reloaded when it changes.");
+        add(all, "ssl.keystore.password", PASSWORD, "", any(), "The password of the store file.");
         add(
                 all,
                 "ssl.key.password",
                 PASSWORD,
                 "",
                 any(),
-                "The password of the key; that of the file if it is not set.");
+                "The password of the private key. Defaults to the key store password.");
         add(
                 all,
                 "ssl.keystore.key",
                 PASSWORD,
                 "",
                 any(),
-                "The key itself in place of a file, as PEM (PKCS #8).");
+                "The private key in PEM format (PKCS #8), as an alternative to a key store file.");
         add(
                 all,
                 "ssl.keystore.certificate.chain",
                 PASSWORD,
                 "",
                 any(),
-                "The certificate itself in place of a file, as PEM, with those that signed it.");
+                "The certificate chain in PEM format, as an alternative to a key store file.");
         add(
                 all,
                 "ssl.truststore.type",
                 STRING,
                 "JKS",
                 any(),
-                "The format of the certificates that are trusted: PEM, PKCS12 or JKS.");
+                "The format of the trust store: PEM, PKCS12 or JKS.");
         add(
                 all,
                 "ssl.truststore.location",
                 STRING,
                 "",
                 any(),
-                "The file with the certificates that are trusted, of clients and of other nodes. It is read again when it changes. Without it a node trusts who signed its own.");
-        add(all, "ssl.truststore.password", PASSWORD, "", any(), "The password of that file.");
+                "The trust store file used to verify clients and other nodes. It is reloaded when it"
+                        + " changes. By default, a node trusts the issuer of its own certificate.");
+        add(all, "ssl.truststore.password", PASSWORD, "", any(), "The password of the store file.");
         add(
                 all,
                 "ssl.truststore.certificates",
                 PASSWORD,
                 "",
                 any(),
-                "The trusted certificates themselves in place of a file, as PEM.");
+                "The trusted certificates in PEM format, as an alternative to a trust store file.");
     }
 
     private static void encryption(ConfigCatalogue.Builder all) {
@@ -173,42 +175,45 @@ public final class ListenerConfigs {
                 STRING,
                 "none",
                 oneOf("none", "requested", "required"),
-                "Whether clients show a certificate. On a SASL_SSL listener it counts only with the listener's name before it.");
+                "Whether clients must present a certificate. On a SASL_SSL listener, it applies only when"
+                        + " set with the listener prefix.");
         add(
                 all,
                 SSL_PRINCIPAL_MAPPING_RULES,
                 STRING,
                 "DEFAULT",
                 any(),
-                "How a client's certificate becomes the name of a user, as in RULE:^CN=(.*?),.*$/$1/; by default the name is all of the certificate's subject.");
+                "Rules that map a client certificate to a user name, for example RULE:^CN=(.*?),.*$/$1/. By"
+                        + " default, the name is the certificate's full subject.");
         add(
                 all,
                 "ssl.enabled.protocols",
                 LIST,
                 "TLSv1.2,TLSv1.3",
                 anyOf("TLSv1.2", "TLSv1.3"),
-                "The versions of TLS.");
+                "The enabled TLS versions.");
         add(
                 all,
                 "ssl.protocol",
                 STRING,
                 "TLSv1.3",
                 oneOf("TLSv1.2", "TLSv1.3", "TLS"),
-                "The newest version of TLS.");
+                "The highest TLS version.");
         add(
                 all,
                 "ssl.cipher.suites",
                 LIST,
                 "",
                 any(),
-                "The cipher suites, under their names in Java; all that Java thinks safe if there are none.");
+                "The enabled cipher suites, by their Java names. If empty, the JVM's defaults apply.");
         add(
                 all,
                 "ssl.endpoint.identification.algorithm",
                 STRING,
                 "https",
                 anyOf("https"),
-                "Whether a node compares the certificate of another with the host name that it connects to; empty for not at all.");
+                "Whether a node verifies the host name in another node's certificate. An empty value"
+                        + " disables verification.");
     }
 
     private static void passwords(ConfigCatalogue.Builder all) {
@@ -218,14 +223,16 @@ public final class ListenerConfigs {
                 LIST,
                 "SCRAM-SHA-256,SCRAM-SHA-512",
                 anyOf("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"),
-                "How clients of SASL listeners may sign in.");
+                "The SASL mechanisms enabled on SASL listeners.");
         add(
                 all,
                 SASL_JAAS_CONFIG,
                 PASSWORD,
                 "",
                 any(),
-                "Further users for PLAIN, as Kafka's PlainLoginModule has them: user_alice=\"…\". They can sign in at listeners of this node alone. Without it, the section KafkaServer of the file counts that KAFKA_OPTS=-Djava.security.auth.login.config=FILE names.");
+                "Additional PLAIN users, in the format of Kafka's PlainLoginModule: user_alice=\"…\". They"
+                        + " can authenticate only on this node's listeners. If not set, the KafkaServer section of the"
+                        + " file given by KAFKA_OPTS=-Djava.security.auth.login.config=FILE applies.");
         add(
                 all,
                 "sasl.server.callback.handler.class",
@@ -234,28 +241,29 @@ public final class ListenerConfigs {
                 anyOf(
                         "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler",
                         "org.apache.kafka.common.security.oauthbearer.secured.OAuthBearerValidatorCallbackHandler"),
-                "What Kafka needs for OAUTHBEARER; here it is a word, and no class is loaded.");
+                "Required by Kafka for OAUTHBEARER. Taffrail accepts the name but loads no class.");
         add(
                 all,
                 SASL_SERVER_MAX_RECEIVE_SIZE,
                 INT,
                 "524288",
                 atLeast(1_024),
-                "The largest request, in bytes, of a client that has not signed in.");
+                "The maximum request size before a client has authenticated, in bytes.");
         add(
                 all,
                 CONNECTIONS_MAX_REAUTH_MS,
                 LONG,
                 "0",
                 atLeast(0),
-                "After how many milliseconds a client must sign in again, which newer clients do by themselves; 0 for never.");
+                "How long until a client must re-authenticate, in milliseconds; 0 disables"
+                        + " re-authentication. Recent clients re-authenticate automatically.");
         add(
                 all,
                 FAILED_AUTHENTICATION_DELAY_MS,
                 INT,
                 "100",
                 atLeast(0),
-                "How many milliseconds a wrong password waits for its answer.");
+                "How long to delay the response to a failed authentication, in milliseconds.");
     }
 
     private static void tokens(ConfigCatalogue.Builder all) {
@@ -265,49 +273,49 @@ public final class ListenerConfigs {
                 STRING,
                 "",
                 any(),
-                "Where the keys are that tokens for OAUTHBEARER are signed with (JWKS): an http, https or file address.");
+                "The http, https or file URL of the key set (JWKS) that verifies OAUTHBEARER tokens.");
         add(
                 all,
                 JWKS_ENDPOINT_REFRESH_MS,
                 LONG,
                 "3600000",
                 atLeast(1_000),
-                "How long those keys are kept in memory, in milliseconds. A token with an unknown key has them read again.");
+                "How long the key set is cached, in milliseconds. A token with an unknown key triggers a refresh.");
         add(
                 all,
                 "sasl.oauthbearer.expected.audience",
                 LIST,
                 "",
                 any(),
-                "Tokens must be for one of these (aud).");
+                "The accepted token audiences (aud).");
         add(
                 all,
                 "sasl.oauthbearer.expected.issuer",
                 STRING,
                 "",
                 any(),
-                "Tokens must be from this issuer (iss).");
+                "The required token issuer (iss).");
         add(
                 all,
                 "sasl.oauthbearer.clock.skew.seconds",
                 INT,
                 "30",
                 atLeast(0),
-                "By how many seconds the issuer's clock may differ.");
+                "The allowed clock skew between this node and the issuer, in seconds.");
         add(
                 all,
                 "sasl.oauthbearer.sub.claim.name",
                 STRING,
                 "sub",
                 any(),
-                "The claim that has the name of the user.");
+                "The claim that contains the user name.");
         add(
                 all,
                 "sasl.oauthbearer.scope.claim.name",
                 STRING,
                 "scope",
                 any(),
-                "The claim that has the scope.");
+                "The claim that contains the scope.");
     }
 
     private static void add(

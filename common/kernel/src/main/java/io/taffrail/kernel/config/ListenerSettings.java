@@ -50,7 +50,7 @@ public final class ListenerSettings {
                 return ListenerProtocol.of(parts[1])
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
-                                        "%s has %s, and that is no protocol: use one of %s"
+                                        "%s contains the unknown security protocol %s: use one of %s"
                                                 .formatted(
                                                         ListenerConfigs
                                                                 .LISTENER_SECURITY_PROTOCOL_MAP,

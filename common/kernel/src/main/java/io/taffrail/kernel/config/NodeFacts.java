@@ -27,11 +27,19 @@ public record NodeFacts(
     static void addTo(ConfigCatalogue.Builder catalogue) {
         told(catalogue, "node.id", INT, "The id of this node.");
         told(catalogue, "broker.id", INT, "The id of this node, under its older name.");
-        told(catalogue, "broker.rack", STRING, "Where this node stands.");
-        told(catalogue, "process.roles", LIST, "What this node does.");
-        told(catalogue, "listeners", LIST, "Where this node listens for Kafka clients.");
-        told(catalogue, "advertised.listeners", LIST, "Where clients find this node.");
-        told(catalogue, "log.dirs", LIST, "Where this node keeps its logs.");
+        told(catalogue, "broker.rack", STRING, "The rack of this node.");
+        told(catalogue, "process.roles", LIST, "The roles of this node.");
+        told(
+                catalogue,
+                "listeners",
+                LIST,
+                "The addresses on which this node listens for Kafka clients.");
+        told(
+                catalogue,
+                "advertised.listeners",
+                LIST,
+                "The addresses that this node advertises to clients.");
+        told(catalogue, "log.dirs", LIST, "The directories in which this node stores its logs.");
     }
 
     private static void told(

@@ -46,7 +46,8 @@ public final class SchemaConfigs {
                         BOOLEAN,
                         false,
                         any(),
-                        "Whether a record is refused whose %s does not begin with the id of a schema that is registered under its subject. A null %s is taken."
+                        ("Whether to reject a record whose %s does not start with the id of a schema registered under"
+                                        + " its subject. A null %s is accepted.")
                                 .formatted(part, part))
                 .with(
                         strategy,
@@ -59,7 +60,8 @@ public final class SchemaConfigs {
                                 BY_TOPIC,
                                 BY_RECORD,
                                 BY_BOTH),
-                        "How the subject is named that %s must be registered under: after the topic, after the record that the schema describes, or after both."
+                        ("How to name the subject that %s must be registered under: by topic name, by record name, or"
+                                        + " by both.")
                                 .formatted("the schema of a " + part));
     }
 }

@@ -64,8 +64,8 @@ public final class SettingsReview {
     /** What is said of a name that neither Taffrail nor Kafka has. */
     public static String unknown(String name) {
         String meant = meant(name);
-        return "is not a setting that Taffrail or Kafka knows, and has no effect: "
-                + (meant == null ? "check its name" : "did you mean " + meant + "?");
+        return "is not a known Taffrail or Kafka setting and has no effect: "
+                + (meant == null ? "check the name" : "did you mean " + meant + "?");
     }
 
     /** The setting of brokers that was probably meant, or null. */

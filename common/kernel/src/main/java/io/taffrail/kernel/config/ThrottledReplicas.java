@@ -57,7 +57,7 @@ public final class ThrottledReplicas {
                 .filter(word -> !PAIR.matcher(word).matches())
                 .findFirst()
                 .map(word ->
-                        "has '%s', which is not a partition:broker: write pairs such as 0:1,1:3, or * for all"
+                        "contains '%s', which is not a partition:broker pair: use pairs such as 0:1,1:3, or * for all"
                                 .formatted(word));
     }
 

@@ -55,7 +55,7 @@ public final class TopicConfigs {
     private static final long MINUTE_MS = 60_000L;
     private static final long HOUR_MS = 60 * MINUTE_MS;
     private static final long DAY_MS = 24 * HOUR_MS;
-    private static final String NO_TIERS = "segments stay on the broker's own disks";
+    private static final String NO_TIERS = "segments stay on the broker's local disks";
 
     private static final ConfigCatalogue CATALOGUE = catalogue();
 
@@ -69,7 +69,7 @@ public final class TopicConfigs {
     public static ConfigKey key(String name) {
         ConfigKey key = CATALOGUE.find(name);
         if (key == null) {
-            throw new IllegalArgumentException(name + " is not a setting of topics");
+            throw new IllegalArgumentException(name + " is not a topic setting");
         }
         return key;
     }
@@ -91,7 +91,7 @@ public final class TopicConfigs {
         return Optional.of(
                 new Rejected(
                         Rejection.INVALID_CONFIG,
-                        "%s is not a setting of topics: check its name".formatted(name)));
+                        "%s is not a topic setting: check the name".formatted(name)));
     }
 
     private static Optional<Rejected> inverted(Map<String, String> settings) {
@@ -102,7 +102,7 @@ public final class TopicConfigs {
                 : Optional.of(
                         new Rejected(
                                 Rejection.INVALID_CONFIG,
-                                "%s %d is above %s %d: lower the first or raise the second"
+                                "%s %d is above %s %d: decrease the first or increase the second"
                                         .formatted(
                                                 MIN_COMPACTION_LAG_MS,
                                                 minLagMs,
@@ -133,49 +133,51 @@ public final class TopicConfigs {
                         LIST,
                         "delete",
                         anyOf("delete", "compact"),
-                        "What happens to old segments: deleted by age and size, compacted to the last record of each key, both, or nothing when it is empty.",
+                        "The retention policy for old segments: delete (by age and size), compact (keep the latest"
+                                + " record of each key), both, or empty to keep everything.",
                         "log.cleanup.policy")
                 .with(
                         DELETE_RETENTION_MS,
                         LONG,
                         DAY_MS,
                         atLeast(0),
-                        "How many milliseconds a compacted topic keeps a tombstone for readers who are behind.",
+                        "How long a compacted topic retains tombstones for lagging consumers, in milliseconds.",
                         "log.cleaner.delete.retention.ms")
                 .with(
                         MAX_COMPACTION_LAG_MS,
                         LONG,
                         Long.MAX_VALUE,
                         atLeast(1),
-                        "After how many milliseconds at the latest a record is up for compaction.",
+                        "The maximum time before a record becomes eligible for compaction, in milliseconds.",
                         "log.cleaner.max.compaction.lag.ms")
                 .with(
                         MIN_COMPACTION_LAG_MS,
                         LONG,
                         0,
                         atLeast(0),
-                        "For how many milliseconds at least a record is safe from compaction.",
+                        "The minimum time that a record remains uncompacted, in milliseconds.",
                         "log.cleaner.min.compaction.lag.ms")
                 .with(
                         MIN_CLEANABLE_DIRTY_RATIO,
                         DOUBLE,
                         0.5,
                         between(0, 1),
-                        "Which share of a log must be uncompacted before compaction is worth it.",
+                        "The minimum fraction of a log that must be uncompacted before it is eligible for compaction.",
                         "log.cleaner.min.cleanable.ratio")
                 .with(
                         RETENTION_BYTES,
                         LONG,
                         -1,
                         atLeast(-1),
-                        "How many bytes a partition may take before its oldest segments go; -1 for no bound.",
+                        "The maximum size of a partition before its oldest segments are deleted, in bytes; -1 for no"
+                                + " limit.",
                         "log.retention.bytes")
                 .with(
                         RETENTION_MS,
                         LONG,
                         7 * DAY_MS,
                         atLeast(-1),
-                        "How many milliseconds a record is kept at least; -1 without a limit.",
+                        "The minimum time that a record is retained, in milliseconds; -1 for no limit.",
                         "log.retention.ms",
                         "log.retention.minutes",
                         MINUTE_MS,
@@ -190,28 +192,28 @@ public final class TopicConfigs {
                         STRING,
                         "producer",
                         oneOf("producer", "uncompressed", "gzip", "snappy", "lz4", "zstd"),
-                        "How batches are stored; 'producer' keeps what the producer chose.",
+                        "The compression codec for stored batches; 'producer' keeps the producer's codec.",
                         "compression.type")
                 .with(
                         "compression.gzip.level",
                         INT,
                         -1,
                         between(-1, 9),
-                        "The level when batches are stored as gzip; -1 is gzip's own default.",
+                        "The compression level for gzip; -1 is gzip's default.",
                         "compression.gzip.level")
                 .with(
                         "compression.lz4.level",
                         INT,
                         9,
                         between(1, 17),
-                        "The level when batches are stored as lz4.",
+                        "The compression level for lz4.",
                         "compression.lz4.level")
                 .with(
                         "compression.zstd.level",
                         INT,
                         3,
                         between(-131_072, 22),
-                        "The level when batches are stored as zstd.",
+                        "The compression level for zstd.",
                         "compression.zstd.level");
     }
 
@@ -222,42 +224,43 @@ public final class TopicConfigs {
                         INT,
                         1_048_588,
                         atLeast(0),
-                        "The largest record batch, in bytes as it is stored, that is accepted.",
+                        "The maximum size of a record batch as stored, in bytes.",
                         "message.max.bytes")
                 .with(
                         MESSAGE_TIMESTAMP_TYPE,
                         STRING,
                         "CreateTime",
                         oneOf("CreateTime", "LogAppendTime"),
-                        "Whose clock stamps a record: the producer's or the broker's.",
+                        "Whether a record's timestamp is set by the producer or by the broker.",
                         "log.message.timestamp.type")
                 .with(
                         MESSAGE_TIMESTAMP_BEFORE_MAX_MS,
                         LONG,
                         Long.MAX_VALUE,
                         atLeast(0),
-                        "How many milliseconds a producer's timestamp may lie behind the broker's clock.",
+                        "How far a record's timestamp can be behind the broker's clock, in milliseconds.",
                         "log.message.timestamp.before.max.ms")
                 .with(
                         MESSAGE_TIMESTAMP_AFTER_MAX_MS,
                         LONG,
                         HOUR_MS,
                         atLeast(0),
-                        "How many milliseconds a producer's timestamp may lie ahead of the broker's clock.",
+                        "How far a record's timestamp can be ahead of the broker's clock, in milliseconds.",
                         "log.message.timestamp.after.max.ms")
                 .with(
                         FLUSH_MESSAGES,
                         LONG,
                         1,
                         atLeast(1),
-                        "After how many records a log is synced to disk; 1 syncs before each acknowledgement, a higher value acknowledges from the page cache.",
+                        "The number of records after which a log is synced to disk. 1 syncs before each"
+                                + " acknowledgement; a higher value acknowledges from the page cache.",
                         "log.flush.interval.messages")
                 .with(
                         FLUSH_MS,
                         LONG,
                         Long.MAX_VALUE,
                         atLeast(0),
-                        "After how many milliseconds an unsynced record is synced to disk.",
+                        "The maximum time before an unsynced record is synced to disk, in milliseconds.",
                         "log.flush.interval.ms");
     }
 
@@ -268,42 +271,43 @@ public final class TopicConfigs {
                         LONG,
                         MINUTE_MS,
                         atLeast(0),
-                        "How many milliseconds a deleted segment stays on disk for readers who hold it.",
+                        "How long a deleted segment stays on disk for reads in progress, in milliseconds.",
                         "log.segment.delete.delay.ms")
                 .with(
                         INDEX_INTERVAL_BYTES,
                         INT,
                         4096,
                         atLeast(0),
-                        "How many bytes of records lie between two entries of the offset index.",
+                        "The number of record bytes between entries of the offset index.",
                         "log.index.interval.bytes")
                 .with(
                         PREALLOCATE,
                         BOOLEAN,
                         false,
                         only("false", "segments grow as they are written"),
-                        "Whether a segment takes its full size on disk when it is created.",
+                        "Whether to preallocate a segment's full size on disk.",
                         "log.preallocate")
                 .with(
                         SEGMENT_BYTES,
                         INT,
                         1_073_741_824,
                         atLeast(1_048_576),
-                        "At how many bytes a segment is closed and the next begun.",
+                        "The size at which a new segment is rolled, in bytes.",
                         "log.segment.bytes")
                 .with(
                         SEGMENT_INDEX_BYTES,
                         INT,
                         10_485_760,
                         atLeast(4),
-                        "How many bytes the index of a segment may take.",
+                        "The maximum size of a segment's index, in bytes.",
                         "log.index.size.max.bytes")
                 .with(
                         SEGMENT_JITTER_MS,
                         LONG,
                         0,
                         atLeast(0),
-                        "By up to how many milliseconds segment.ms varies, so that logs do not roll together.",
+                        "The maximum random jitter applied to segment.ms so that logs do not all roll at once, in"
+                                + " milliseconds.",
                         "log.roll.jitter.ms",
                         "log.roll.jitter.hours",
                         HOUR_MS)
@@ -312,7 +316,8 @@ public final class TopicConfigs {
                         LONG,
                         7 * DAY_MS,
                         atLeast(1),
-                        "After how many milliseconds a segment is closed though it is not full.",
+                        "The time after which a new segment is rolled even if the current one is not full, in"
+                                + " milliseconds.",
                         "log.roll.ms",
                         "log.roll.hours",
                         HOUR_MS);
@@ -325,27 +330,29 @@ public final class TopicConfigs {
                         INT,
                         1,
                         atLeast(1),
-                        "How many replicas must have a record before acks=all is answered.",
+                        "The minimum number of replicas that must have a record before a write with acks=all is"
+                                + " acknowledged.",
                         "min.insync.replicas")
                 .with(
                         UNCLEAN_LEADER_ELECTION_ENABLE,
                         BOOLEAN,
                         false,
                         any(),
-                        "Whether a replica that may lack acknowledged records can lead when no other is left.",
+                        "Whether a replica that may be missing acknowledged records can be elected leader as a last"
+                                + " resort.",
                         "unclean.leader.election.enable")
                 .with(
                         LEADER_THROTTLED_REPLICAS,
                         LIST,
                         "",
                         replicas(),
-                        "The replicas whose leader limits how fast they copy, as partition:broker pairs, or *.")
+                        "The replicas whose replication is throttled on the leader, as partition:broker pairs, or *.")
                 .with(
                         FOLLOWER_THROTTLED_REPLICAS,
                         LIST,
                         "",
                         replicas(),
-                        "The replicas that limit how fast they copy, as partition:broker pairs, or *.");
+                        "The replicas whose replication is throttled on the follower, as partition:broker pairs, or *.");
     }
 
     private static void tiers(ConfigCatalogue.Builder catalogue) {
@@ -355,32 +362,33 @@ public final class TopicConfigs {
                         BOOLEAN,
                         false,
                         only("false", NO_TIERS),
-                        "Whether old segments move to a remote store.")
+                        "Whether old segments move to remote storage.")
                 .with(
                         "remote.log.copy.disable",
                         BOOLEAN,
                         false,
                         only("false", NO_TIERS),
-                        "Whether copying to a remote store is stopped.")
+                        "Whether copying to remote storage is disabled.")
                 .with(
                         "remote.log.delete.on.disable",
                         BOOLEAN,
                         false,
                         only("false", NO_TIERS),
-                        "Whether remote segments are deleted when the remote store is switched off.")
+                        "Whether remote segments are deleted when remote storage is disabled.")
                 .with(
                         "local.retention.bytes",
                         LONG,
                         -2,
                         only("-2", NO_TIERS),
-                        "How many bytes stay on local disks when a remote store is used; -2 follows retention.bytes.",
+                        "The bytes retained on local disks when remote storage is enabled; -2 uses retention.bytes.",
                         "log.local.retention.bytes")
                 .with(
                         "local.retention.ms",
                         LONG,
                         -2,
                         only("-2", NO_TIERS),
-                        "For how many milliseconds segments stay on local disks when a remote store is used; -2 follows retention.ms.",
+                        "How long segments stay on local disks when remote storage is enabled, in milliseconds; -2"
+                                + " uses retention.ms.",
                         "log.local.retention.ms");
     }
 }

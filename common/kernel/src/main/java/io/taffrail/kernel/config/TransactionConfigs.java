@@ -39,13 +39,15 @@ public final class TransactionConfigs {
                         INT,
                         50,
                         atLeast(1),
-                        "How many partitions __transaction_state is created with. Each is a shard of transactional ids, and the shard of an id follows from this number, so it stays what it was at the creation.")
+                        "The number of partitions of __transaction_state. Transactional ids are mapped to"
+                                + " coordinator partitions by this number, so it is fixed when the topic is created.")
                 .with(
                         TOPIC_REPLICATION_FACTOR,
                         SHORT,
                         3,
                         atLeast(1),
-                        "How many replicas __transaction_state is created with; until so many brokers are there, it is not created. Where it is not set, offsets.topic.replication.factor counts if that is lower.")
+                        "The replication factor of __transaction_state. The topic is not created until this many"
+                                + " brokers are available. If not set, offsets.topic.replication.factor applies when it is lower.")
                 .with(
                         TOPIC_MIN_ISR,
                         INT,
@@ -57,24 +59,26 @@ public final class TransactionConfigs {
                         INT,
                         104_857_600,
                         atLeast(1),
-                        "The segment.bytes that __transaction_state is created with; small segments are compacted and read sooner.")
+                        "The segment.bytes that __transaction_state is created with. Smaller segments are compacted"
+                                + " sooner and load faster.")
                 .with(
                         TIMEOUT_MS_MAX,
                         INT,
                         900_000,
                         atLeast(1),
-                        "The longest transaction.timeout.ms, in milliseconds, that a producer may ask for. An open transaction holds back readers of committed records.")
+                        "The maximum transaction.timeout.ms that a producer can request, in milliseconds. An open"
+                                + " transaction blocks read_committed consumers.")
                 .with(
                         ID_EXPIRATION_MS,
                         INT,
                         604_800_000,
                         atLeast(1),
-                        "For how many milliseconds a transactional id is kept after its last use.")
+                        "How long a transactional id is retained after its last use, in milliseconds.")
                 .with(
                         ID_CHECK_INTERVAL_MS,
                         INT,
                         3_600_000,
                         atLeast(1),
-                        "How often it is looked for transactional ids that are kept no longer, in milliseconds.");
+                        "How often to check for expired transactional ids, in milliseconds.");
     }
 }

@@ -11,11 +11,11 @@ final class UnneededConfigs {
 
     /**
      * Name, type, default, and whether Kafka lets it change while brokers run. A line that begins
-     * with "since" is the reason for those below it.
+     * with "because" is the reason for those below it.
      */
     private static final String SETTINGS =
             """
-            since buffers follow from the traffic and the memory.
+            because buffers are sized from traffic and available memory.
             group.coordinator.cached.buffer.max.bytes INT 1048588 running
             offsets.load.buffer.size INT 5242880 start
             queued.max.requests INT 500 start
@@ -24,12 +24,12 @@ final class UnneededConfigs {
             socket.receive.buffer.bytes INT 102400 start
             socket.request.max.bytes INT 104857600 start
             socket.send.buffer.bytes INT 102400 start
-            since the log directory writes its checkpoints by itself.
+            because log directories write their checkpoints automatically.
             log.dir.failure.timeout.ms LONG 30000 start
             log.flush.offset.checkpoint.interval.ms INT 60000 start
             log.flush.scheduler.interval.ms LONG 9223372036854775807 start
             log.flush.start.offset.checkpoint.interval.ms INT 60000 start
-            since Taffrail's coordinator and sessions do without it.
+            because Taffrail's coordinator and sessions do not need it.
             controlled.shutdown.enable BOOLEAN true start
             group.consumer.assignment.interval.ms INT 1000 running
             group.consumer.max.assignment.interval.ms INT 15000 start
@@ -39,16 +39,16 @@ final class UnneededConfigs {
             max.request.partition.size.limit INT 2000 start
             offsets.commit.timeout.ms INT 5000 start
             offsets.topic.compression.codec INT 0 start
-            since brokers read the topic of the schema registry themselves.
+            because brokers read the schema registry topic directly.
             confluent.schema.registry.url LIST - start
-            since metrics are read by HTTP, at /metrics.
+            because metrics are served over HTTP at /metrics.
             kafka.metrics.polling.interval.secs INT 10 start
             kafka.metrics.reporters LIST - start
             metric.reporters LIST org.apache.kafka.common.metrics.JmxReporter running
             metrics.num.samples INT 2 start
             metrics.recording.level STRING INFO start
             metrics.sample.window.ms LONG 30000 start
-            since the controllers have settings of their own, taffrail.controller.*.
+            because the controllers have their own settings, taffrail.controller.*.
             broker.heartbeat.interval.ms INT 2000 start
             controller.quorum.append.linger.ms INT 25 start
             controller.quorum.election.backoff.max.ms INT 1000 start
@@ -67,7 +67,7 @@ final class UnneededConfigs {
             metadata.max.idle.interval.ms INT 500 start
             metadata.max.retention.bytes LONG 104857600 start
             metadata.max.retention.ms LONG 604800000 start
-            since Taffrail sizes and repeats the requests between nodes itself.
+            because Taffrail sizes and retries requests between nodes automatically.
             replica.fetch.backoff.ms INT 1000 start
             replica.fetch.max.bytes INT 1048576 start
             replica.fetch.min.bytes INT 1 start
@@ -78,7 +78,7 @@ final class UnneededConfigs {
             request.timeout.ms INT 30000 start
             socket.connection.setup.timeout.max.ms LONG 30000 start
             socket.connection.setup.timeout.ms LONG 10000 start
-            since the number of threads follows from the processors.
+            because thread counts are derived from the number of CPUs.
             background.threads INT 10 running
             group.coordinator.background.threads INT 2 start
             group.coordinator.threads INT 4 start
@@ -87,28 +87,28 @@ final class UnneededConfigs {
             num.recovery.threads.per.data.dir INT 2 running
             num.replica.alter.log.dirs.threads INT 1 start
             num.replica.fetchers INT 1 running
-            since such work begins when it is due.
+            because this work is scheduled when it is due.
             group.consumer.regex.refresh.interval.ms INT 600000 start
             log.initial.task.delay.ms LONG 30000 start
             producer.id.expiration.check.interval.ms INT 600000 start
             server.max.startup.time.ms LONG 9223372036854775807 start
             unclean.leader.election.interval.ms LONG 300000 start
-            since a certificate may be replaced by any other.
+            because a certificate may be replaced by any other.
             ssl.allow.dn.changes BOOLEAN false start
             ssl.allow.san.changes BOOLEAN false start
-            since nodes sign in to each other with a secret of their own.
+            because nodes authenticate to each other with the node secret.
             sasl.mechanism.controller.protocol STRING GSSAPI start
             sasl.mechanism.inter.broker.protocol STRING GSSAPI start
-            since the keys of tokens are read when they are needed.
+            because token signing keys are fetched on demand.
             sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms LONG 10000 start
             sasl.oauthbearer.jwks.endpoint.retry.backoff.ms LONG 100 start
-            since requests that wait are dropped as soon as they are answered.
+            because delayed requests are removed as soon as they complete.
             delete.records.purgatory.purge.interval.requests INT 1 start
             fetch.purgatory.purge.interval.requests INT 1000 start
             producer.purgatory.purge.interval.requests INT 1000 start
             """;
 
-    private static final String REASON = "since ";
+    private static final String REASON = "because ";
 
     private UnneededConfigs() {}
 
@@ -129,7 +129,7 @@ final class UnneededConfigs {
                 ConfigType.valueOf(fields[1]),
                 fields[2].equals("-") ? "" : fields[2],
                 ConfigBound.any(),
-                "Taken from Kafka's files and tools; it has no effect, " + reason,
+                "Accepted for compatibility with Kafka; it has no effect, " + reason,
                 List.of(),
                 fields[3].equals("running")
                         ? ConfigUse.NONE_WHILE_RUNNING

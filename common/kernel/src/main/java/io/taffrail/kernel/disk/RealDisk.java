@@ -87,7 +87,7 @@ final class RealDisk implements Disk {
             channel.close();
             throw new IOException(
                     lockFile
-                            + " is held by another node: stop it, or give this one its own directory");
+                            + " is locked by another node: stop that node, or give this one its own directory");
         }
         return channel::close;
     }

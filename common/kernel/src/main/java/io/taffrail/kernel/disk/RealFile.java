@@ -59,7 +59,8 @@ final class RealFile implements AppendFile {
         String message = e.getMessage();
         if (message != null && message.contains("Too many open files")) {
             return new DiskFullException(
-                    "no file handle left to open " + path + ": raise the limit (ulimit -n)", e);
+                    "no file descriptor left to open " + path + ": increase the limit (ulimit -n)",
+                    e);
         }
         boolean isFull =
                 message != null

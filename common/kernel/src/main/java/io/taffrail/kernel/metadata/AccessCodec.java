@@ -83,7 +83,9 @@ public final class AccessCodec {
                 String id = in.text();
                 yield new ApiKeyChanged(id, in.bool() ? readKey(in, id) : null);
             }
-            default -> throw new UnreadableMetadata("event " + tag + " is not about access");
+            default ->
+                    throw new UnreadableMetadata(
+                            "event " + tag + " is not an access control event");
         };
     }
 

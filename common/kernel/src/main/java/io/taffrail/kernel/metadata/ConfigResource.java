@@ -49,7 +49,7 @@ public record ConfigResource(Type type, String name) implements Comparable<Confi
             case TOPIC -> "topic " + name;
             case BROKER -> name.isEmpty() ? "all brokers" : "broker " + name;
             case GROUP -> "group " + name;
-            case CONTROLLER -> "the controllers' files";
+            case CONTROLLER -> "the controllers' configuration files";
         };
     }
 }

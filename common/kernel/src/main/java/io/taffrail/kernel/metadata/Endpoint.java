@@ -13,11 +13,17 @@ public record Endpoint(String listener, String host, int port) {
     public Endpoint {
         if (host.isEmpty()) {
             throw new IllegalArgumentException(
-                    "listener " + listener + " has no host: give the name that others reach it by");
+                    "listener "
+                            + listener
+                            + " has no host: set a name that clients and other nodes can reach");
         }
         if (port < 0 || port > 65_535) {
             throw new IllegalArgumentException(
-                    "listener " + listener + " has port " + port + ", which is not in 0..65535");
+                    "listener "
+                            + listener
+                            + " has port "
+                            + port
+                            + ", which is outside the range 0 to 65535");
         }
     }
 

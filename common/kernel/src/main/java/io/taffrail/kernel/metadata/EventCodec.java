@@ -282,7 +282,7 @@ final class EventCodec {
                     case 4 -> ConfigResource.Type.BROKER;
                     case 5 -> ConfigResource.Type.CONTROLLER;
                     case 32 -> ConfigResource.Type.GROUP;
-                    default -> throw unknown("kind of configured resource", type);
+                    default -> throw unknown("config resource type", type);
                 },
                 in.text());
     }
@@ -334,7 +334,7 @@ final class EventCodec {
             case 17 -> ChangeReason.COORDINATOR_CHANGED;
             case 18 -> ChangeReason.REPLICA_INCOMPLETE;
             case 19 -> ChangeReason.LONGEST_LOG_ELECTED;
-            default -> throw unknown("reason of a partition change", number);
+            default -> throw unknown("partition change reason", number);
         };
     }
 

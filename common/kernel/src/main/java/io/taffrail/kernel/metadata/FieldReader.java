@@ -48,7 +48,7 @@ public final class FieldReader {
                 return (raw >>> 1) ^ -(raw & 1);
             }
         }
-        throw new UnreadableMetadata("a number at byte " + in.position() + " has no end");
+        throw new UnreadableMetadata("unterminated number at byte " + in.position());
     }
 
     public int integer() {
@@ -123,6 +123,7 @@ public final class FieldReader {
 
     private UnreadableMetadata cutShort(int wanted) {
         return new UnreadableMetadata(
-                "the bytes end at %d, where %d more were to follow".formatted(in.limit(), wanted));
+                "the data ends at byte %d, but %d more bytes were expected"
+                        .formatted(in.limit(), wanted));
     }
 }

@@ -96,7 +96,8 @@ public final class ImageCodec {
         int version = in.u8();
         if (version != VERSION) {
             throw new UnreadableMetadata(
-                    "metadata of format version %d, but this build reads version %d: start the version that wrote it, or a newer one"
+                    ("the metadata has format version %d, but this version reads %d: start the version that wrote"
+                                    + " it, or a newer one")
                             .formatted(version, VERSION));
         }
         int found = in.u8();

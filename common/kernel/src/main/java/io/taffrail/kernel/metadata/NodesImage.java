@@ -52,7 +52,7 @@ final class NodesImage {
 
     private NodeImage existing(int id) {
         NodeImage node = nodes.get(id);
-        Invariant.check(node != null, "an event names node %d, which is not there", id);
+        Invariant.check(node != null, "an event refers to unknown node %d", id);
         return Objects.requireNonNull(node);
     }
 }

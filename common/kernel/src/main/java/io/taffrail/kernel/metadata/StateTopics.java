@@ -25,7 +25,7 @@ public final class StateTopics {
                     new Content("consumer groups and their offsets", "delete the groups instead"),
                     CoordinatedTopics.TRANSACTION_STATE,
                     new Content(
-                            "the state of transactions",
+                            "transaction state",
                             "abort a transaction instead, or let its id expire (transactional.id.expiration.ms)"),
                     IdempotencyTopic.NAME,
                     new Content(

@@ -13,14 +13,14 @@ public final class TopicNames {
     /** Why the name cannot be used, or nothing. */
     public static Optional<String> objection(String name) {
         if (name.isEmpty()) {
-            return Optional.of("a topic name is empty: give it at least one character");
+            return Optional.of("the topic name must not be empty");
         }
         if (name.equals(".") || name.equals("..")) {
-            return Optional.of("topic name '" + name + "' is a directory's: choose another");
+            return Optional.of("topic name '" + name + "' is reserved: choose another name");
         }
         if (name.length() > LENGTH_MAX) {
             return Optional.of(
-                    "topic name of %d characters is longer than %d: shorten it (it begins '%s')"
+                    "the topic name has %d characters, but the limit is %d: shorten it (it starts with '%s')"
                             .formatted(name.length(), LENGTH_MAX, name.substring(0, 40)));
         }
         for (int i = 0; i < name.length(); i++) {

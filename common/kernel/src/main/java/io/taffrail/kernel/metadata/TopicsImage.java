@@ -69,7 +69,7 @@ final class TopicsImage {
 
     TopicImage existing(UUID id) {
         TopicImage topic = topic(id);
-        Invariant.check(topic != null, "an event names topic %s, which is not there", id);
+        Invariant.check(topic != null, "an event refers to unknown topic %s", id);
         return Objects.requireNonNull(topic);
     }
 

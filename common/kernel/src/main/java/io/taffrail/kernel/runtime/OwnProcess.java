@@ -55,7 +55,7 @@ public final class OwnProcess {
         lastWords = words;
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
             endIfOutOfMemory(failure);
-            LOG.error("thread {} ended by a failure", thread.getName(), failure);
+            LOG.error("uncaught exception in thread {}", thread.getName(), failure);
         });
         Thread.ofPlatform().name("process-watch").daemon().start(OwnProcess::look);
     }
@@ -133,10 +133,7 @@ public final class OwnProcess {
             while (!STOPPING.await(LOOK_MS, TimeUnit.MILLISECONDS)) {
                 String lost = THREADS.findLost();
                 if (lost != null && !isStopping()) {
-                    write(
-                            lastLine(
-                                    "its thread %s is gone, without which it cannot serve"
-                                            .formatted(lost)));
+                    write(lastLine("its essential thread %s died".formatted(lost)));
                     Runtime.getRuntime().halt(EXIT_BROKEN);
                 }
             }
@@ -146,7 +143,8 @@ public final class OwnProcess {
     }
 
     private static byte[] lastLine(String why) {
-        return ("taffrail: this node ends: " + why + "\n").getBytes(StandardCharsets.UTF_8);
+        return ("taffrail: this node is shutting down: " + why + "\n")
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     private static String where(OutOfMemoryError error) {

@@ -5,16 +5,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Which memory of a process is used up, by the error that says so. */
 enum UsedUpMemory {
-    HEAP("its heap of %s is full: TAFFRAIL_HEAP=512m gives it more"),
+    HEAP("its heap of %s is full: increase it, for example with TAFFRAIL_HEAP=512m"),
     DIRECT(
-            "its direct memory of %s, where the network's buffers are, is used up:"
-                    + " TAFFRAIL_DIRECT_MEMORY=1g gives it more"),
+            "its direct memory of %s for network buffers is exhausted: increase it, for example with"
+                    + " TAFFRAIL_DIRECT_MEMORY=1g"),
     THREADS(
-            "the machine gives it no more threads than it has: raise the limit of processes of its"
-                    + " user (ulimit -u) or of its container (pids.max)"),
+            "it cannot create more threads: increase the process limit of its user (ulimit -u) or"
+                    + " container (pids.max)"),
     OTHER(
-            "the JVM has used up some memory that is neither heap nor buffers:"
-                    + " TAFFRAIL_JAVA_OPTS takes the option that bounds it");
+            "the JVM ran out of memory other than heap or direct buffers: increase the corresponding"
+                    + " limit in TAFFRAIL_JAVA_OPTS");
 
     private static final int CAUSES_MAX = 20;
 

@@ -61,7 +61,7 @@ class AccessConfigsTest {
     @Test
     void aSuperUserWithoutATypeIsRefusedWithWhatToWrite() {
         assertThatThrownBy(() -> AccessConfigs.superUsers("alice"))
-                .hasMessage("'alice' is not a principal: write User:NAME, as in User:alice");
+                .hasMessage("invalid principal 'alice': use User:NAME, for example User:alice");
     }
 
     private static boolean mayWrite(AccessRules rules, String user) {

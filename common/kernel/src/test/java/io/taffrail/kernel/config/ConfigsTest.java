@@ -77,15 +77,15 @@ class ConfigsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "segment.bytes,512,segment.bytes 512 is below 1048576: raise it",
-        "retention.ms,soon,retention.ms soon is not a whole number",
-        "retention.ms,-2,retention.ms -2 is below -1: raise it",
-        "min.cleanable.dirty.ratio,1.5,min.cleanable.dirty.ratio 1.5 is above 1: lower it",
+        "segment.bytes,512,segment.bytes 512 is below the minimum of 1048576",
+        "retention.ms,soon,retention.ms soon is not an integer",
+        "retention.ms,-2,retention.ms -2 is below the minimum of -1",
+        "min.cleanable.dirty.ratio,1.5,min.cleanable.dirty.ratio 1.5 is above the maximum of 1",
         "cleanup.policy,shred,'cleanup.policy shred is not one of delete, compact'",
         "unclean.leader.election.enable,yes,unclean.leader.election.enable yes is not true or false",
-        "max.message.bytes,3000000000,max.message.bytes 3000000000 is not a whole number of 32 bits",
+        "max.message.bytes,3000000000,max.message.bytes 3000000000 is not a 32-bit integer",
         "confluent.value.subject.name.strategy,MyStrategy,'confluent.value.subject.name.strategy MyStrategy is not one of io.confluent.kafka.serializers.subject.TopicNameStrategy, io.confluent.kafka.serializers.subject.RecordNameStrategy, io.confluent.kafka.serializers.subject.TopicRecordNameStrategy, TopicNameStrategy, RecordNameStrategy, TopicRecordNameStrategy'",
-        "no.such.thing,1,no.such.thing is not a setting of topics: check its name"
+        "no.such.thing,1,no.such.thing is not a topic setting: check the name"
     })
     void aValueThatCannotBeIsRefusedWithItsNameItsBoundAndARemedy(
             String name, String value, String message) {

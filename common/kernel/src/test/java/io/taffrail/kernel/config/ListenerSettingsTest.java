@@ -33,7 +33,8 @@ class ListenerSettingsTest {
         var settings = new ListenerSettings(Map.of("listener.security.protocol.map", "A:TLS"));
         assertThatThrownBy(() -> settings.protocol("A"))
                 .hasMessage(
-                        "listener.security.protocol.map has A:TLS, and that is no protocol: use one of [PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL]");
+                        "listener.security.protocol.map contains the unknown security protocol A:TLS: use one of"
+                                + " [PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL]");
     }
 
     @Test
@@ -77,6 +78,6 @@ class ListenerSettingsTest {
                                         Map.of("listener.name.clients.ssl.client.auth", "none"))
                                 .orElseThrow()
                                 .message())
-                .contains("cannot be changed while brokers run");
+                .contains("cannot be changed dynamically");
     }
 }

@@ -69,7 +69,7 @@ class SettingsOfNodesTest {
     void whatKafkaKnowsAndTaffrailDoesNotNeedIsTakenAndListedSo(String name) {
         ConfigKey key = BrokerConfigs.key(name);
         assertThat(key.use().hasEffect()).isFalse();
-        assertThat(key.documentation()).contains("it has no effect, since");
+        assertThat(key.documentation()).contains("it has no effect, because");
         assertThat(SettingsReview.of(Map.of(name, key.defaultValue()))).isEmpty();
     }
 
@@ -84,8 +84,9 @@ class SettingsOfNodesTest {
                                         "ssl.provider", "BC")))
                 .containsExactly(
                         "log.dirs has no effect: set taffrail.broker.log-directories and taffrail.controller.data-dir, or --data",
-                        "num.partitons is not a setting that Taffrail or Kafka knows, and has no effect: did you mean num.partitions?",
-                        "ssl.provider has no effect: listeners encrypt as the Java does that runs the node");
+                        "num.partitons is not a known Taffrail or Kafka setting and has no effect: did you mean"
+                                + " num.partitions?",
+                        "ssl.provider has no effect: listeners use the TLS implementation of the node's JVM");
     }
 
     @ParameterizedTest
@@ -103,7 +104,7 @@ class SettingsOfNodesTest {
     @Test
     void aValueThatCannotHoldStopsTheStart() {
         assertThatThrownBy(() -> SettingsReview.require(Map.of("log.retention.hours", "soon")))
-                .hasMessage("log.retention.hours soon is not a whole number");
+                .hasMessage("log.retention.hours soon is not an integer");
     }
 
     @ParameterizedTest
@@ -111,9 +112,10 @@ class SettingsOfNodesTest {
             delimiter = '|',
             value = {
                 "log.cleaner.threads|2|",
-                "broker.session.timeout.ms|9000|broker.session.timeout.ms cannot be changed while brokers run: set it in their properties files and start them again",
+                "broker.session.timeout.ms|9000|broker.session.timeout.ms cannot be changed dynamically: set"
+                        + " it in the brokers' properties files and restart them",
                 "listeners|x|listeners cannot be set here: set taffrail.broker.host, port, advertised-host and further-listeners, or --host, --kafka-port and --advertise",
-                "num.partitons|3|num.partitons is not a setting of brokers: check its name"
+                "num.partitons|3|num.partitons is not a broker setting: check the name"
             })
     void aRunningBrokerTakesWhatItCanChangeAndTellsWhyNotTheRest(
             String name, String value, String message) {
@@ -166,10 +168,11 @@ class SettingsOfNodesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "consumer.session.timeout.ms|50|consumer.session.timeout.ms 50 is below group.consumer.min.session.timeout.ms 45000: raise it",
-                "consumer.session.timeout.ms|90000|consumer.session.timeout.ms 90000 is above group.consumer.max.session.timeout.ms 60000: lower it",
-                "share.record.lock.duration.ms|9|share.record.lock.duration.ms cannot be set: there are consumer groups here, and no share groups or streams groups",
-                "consumer.nap.ms|9|consumer.nap.ms is not a setting of groups: check its name"
+                "consumer.session.timeout.ms|50|consumer.session.timeout.ms 50 is below group.consumer.min.session.timeout.ms 45000: increase it",
+                "consumer.session.timeout.ms|90000|consumer.session.timeout.ms 90000 is above group.consumer.max.session.timeout.ms 60000: decrease it",
+                "share.record.lock.duration.ms|9|share.record.lock.duration.ms cannot be set: share groups"
+                        + " and streams groups are not supported",
+                "consumer.nap.ms|9|consumer.nap.ms is not a group setting: check the name"
             })
     void aGroupsSettingStaysWithinTheBrokersBounds(String name, String value, String message) {
         assertThat(

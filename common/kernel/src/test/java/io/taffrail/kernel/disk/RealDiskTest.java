@@ -72,7 +72,7 @@ class RealDiskTest {
             assertThat(held).isNotNull();
             assertThatThrownBy(() -> disk.lock(lockFile))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("held by another node");
+                    .hasMessageContaining("locked by another node");
         }
         try (var again = disk.lock(lockFile)) {
             assertThat(again).isNotNull();

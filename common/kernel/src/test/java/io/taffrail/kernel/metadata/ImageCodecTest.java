@@ -180,7 +180,7 @@ class ImageCodecTest {
 
         assertThatThrownBy(() -> ImageCodec.decodeImage(ByteBuffer.wrap(bytes)))
                 .isInstanceOf(UnreadableMetadata.class)
-                .hasMessageContaining("version 2, but this build reads version 1");
+                .hasMessageContaining("version 2, but this version reads 1");
     }
 
     @Test

@@ -48,7 +48,7 @@ final class ApiRules {
         if (rule == null) {
             Api api = ApiCatalog.find(key);
             throw new IllegalStateException(
-                    "nothing says who may send %s (API key %d): add its rule to ApiRules"
+                    "no authorization rule for %s (API key %d): add one to ApiRules"
                             .formatted(api == null ? "it" : api.name(), key));
         }
         return rule;

@@ -61,7 +61,7 @@ record Asked(ApiMessage message, short version, Access access, MetadataImage ima
 
     /** What the sender lacks, for answers that have a place for it. */
     String lack(Operation operation, ResourceKind kind, String name) {
-        return "%s at %s has no right to %s %s %s: add an ACL, for example with kafka-acls"
+        return "%s at %s is not authorized to %s %s %s: add an ACL, for example with kafka-acls"
                 .formatted(
                         access.caller().principal(), access.caller().host(), operation, kind, name);
     }

@@ -149,7 +149,7 @@ final class GroupRules {
                 : refused(
                         group.groupId(),
                         Errors.TOPIC_AUTHORIZATION_FAILED,
-                        "the group reads topics that you may not describe");
+                        "the group consumes topics that you are not authorized to describe");
     }
 
     private static DescribedGroup refused(String groupId, Errors error, @Nullable String message) {

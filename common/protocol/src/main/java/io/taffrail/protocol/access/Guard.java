@@ -52,7 +52,7 @@ public final class Guard {
                             ? CompletableFuture.failedFuture(
                                     new ClusterAuthorizationException(
                                             user.caller().principal()
-                                                    + " lacks a right to the cluster: add an ACL"))
+                                                    + " is not authorized for this cluster operation: add an ACL"))
                             : CompletableFuture.completedFuture(
                                     responseType.cast(refused.answer()));
             case Ruling.Amended amended ->

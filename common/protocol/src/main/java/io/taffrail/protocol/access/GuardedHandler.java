@@ -71,7 +71,7 @@ final class GuardedHandler implements ApiHandler {
         ApiMessage answer = refused.answer();
         if (answer == null) {
             exchange.refuse(
-                    "%s lacks a right that %s needs"
+                    "%s lacks a permission required for %s"
                             .formatted(
                                     exchange.access().caller().principal(), exchange.api().name()));
         } else {

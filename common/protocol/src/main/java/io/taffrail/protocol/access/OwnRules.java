@@ -77,7 +77,7 @@ final class OwnRules {
                         new ChangeApiKeyResponse(
                                 Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED.code(),
                                 key == null
-                                        ? "there is no key " + request.id() + " of yours"
+                                        ? "you have no API key " + request.id()
                                         : asked.lack(
                                                 CREATE_TOKENS,
                                                 ResourceKind.USER,

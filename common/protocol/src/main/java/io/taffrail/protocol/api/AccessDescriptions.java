@@ -72,7 +72,7 @@ public final class AccessDescriptions {
                                     ? refused(
                                             user,
                                             Errors.DUPLICATE_RESOURCE,
-                                            "user '" + user + "' is named more than once")
+                                            "user '" + user + "' is listed more than once")
                                     : user(user, access));
         }
         return response;
@@ -160,12 +160,14 @@ public final class AccessDescriptions {
                 String type = QuotaMessages.knownType(component.entityType());
                 if (parts.put(type, part(component)) != null) {
                     throw new IllegalArgumentException(
-                            "'" + type + "' is named more than once: name it once");
+                            "entity type '"
+                                    + type
+                                    + "' is listed more than once: remove the duplicate");
                 }
             }
             if (parts.containsKey(QuotaMessages.IP) && parts.size() > 1) {
                 throw new IllegalArgumentException(
-                        "quotas of addresses have neither users nor client ids: ask for them alone");
+                        "IP quotas cannot be combined with user or client id quotas: request them separately");
             }
             return new QuotaFilter(parts, request.strict());
         }
@@ -175,9 +177,9 @@ public final class AccessDescriptions {
                 case EXACT -> {
                     if (component.match() == null) {
                         throw new IllegalArgumentException(
-                                "'"
+                                "the exact-match filter for '"
                                         + component.entityType()
-                                        + "' is to match a name, and has none");
+                                        + "' requires a name");
                     }
                     yield new Part(component.match());
                 }
@@ -185,7 +187,7 @@ public final class AccessDescriptions {
                 case SPECIFIED -> new Part(null);
                 default ->
                         throw new IllegalArgumentException(
-                                "match type %d is none of %d (exact), %d (default) and %d (any)"
+                                "invalid match type %d: use %d (exact), %d (default) or %d (any)"
                                         .formatted(
                                                 component.matchType(), EXACT, DEFAULT, SPECIFIED));
             };

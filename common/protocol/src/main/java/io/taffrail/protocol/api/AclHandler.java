@@ -23,7 +23,7 @@ public final class AclHandler implements ApiHandler {
     /** What Kafka's clients take for "there is none". */
     private static final SecurityDisabledException NO_AUTHORIZER =
             new SecurityDisabledException(
-                    "there is no authorizer here, so that there are no ACLs: everything is allowed");
+                    "no authorizer is configured, so there are no ACLs and all operations are allowed");
 
     private final ApiHandler withAuthorizer;
     private final Supplier<AccessRules> rules;
@@ -51,7 +51,7 @@ public final class AclHandler implements ApiHandler {
     public static ApiMessage disabled(short version, ApiMessage request) {
         ApiKeys api = ApiKeys.forId(request.apiKey());
         return Objects.requireNonNull(
-                Refusal.of(api, version, request, NO_AUTHORIZER), "an answer");
+                Refusal.of(api, version, request, NO_AUTHORIZER), "a response");
     }
 
     @Override

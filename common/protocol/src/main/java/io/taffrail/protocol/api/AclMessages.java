@@ -85,12 +85,12 @@ public final class AclMessages {
             byte permission) {
         if (pattern != LITERAL && pattern != PREFIXED) {
             throw new IllegalArgumentException(
-                    "pattern type %d is neither %d (literal) nor %d (prefixed)"
+                    "invalid pattern type %d: use %d (literal) or %d (prefixed)"
                             .formatted(pattern, LITERAL, PREFIXED));
         }
         if (permission != DENY && permission != ALLOW) {
             throw new IllegalArgumentException(
-                    "permission %d is neither %d (deny) nor %d (allow)"
+                    "invalid permission type %d: use %d (deny) or %d (allow)"
                             .formatted(permission, DENY, ALLOW));
         }
         return new Acl(
@@ -193,7 +193,7 @@ public final class AclMessages {
             byte permission) {
         if (permission != ANY && permission != DENY && permission != ALLOW) {
             throw new IllegalArgumentException(
-                    "permission %d is none of %d (any), %d (deny) and %d (allow)"
+                    "invalid permission type %d: use %d (any), %d (deny) or %d (allow)"
                             .formatted(permission, ANY, DENY, ALLOW));
         }
         return new AclFilter(

@@ -27,12 +27,12 @@ sealed interface CoordinatorLookup {
             case CoordinatorShards.GROUP -> ofGroup(image, key, listener);
             case CoordinatorShards.TRANSACTION -> ofTransaction(image, key, listener);
             case CoordinatorShards.SHARE ->
-                    unsupported("there are no share groups here yet: use a consumer group");
+                    unsupported("share groups are not supported: use a consumer group");
             default ->
                     new NotFound(
                             new Rejected(
                                     Rejection.INVALID_REQUEST,
-                                    "there are no coordinators of type %d: ask for 0 (group), 1 (transaction) or 2 (share)"
+                                    "unknown coordinator type %d: use 0 (group), 1 (transaction) or 2 (share)"
                                             .formatted(kind)));
         };
     }
@@ -41,13 +41,13 @@ sealed interface CoordinatorLookup {
         if (groupId.isEmpty()) {
             return new NotFound(
                     new Rejected(
-                            Rejection.INVALID_GROUP_ID,
-                            "the group id is empty: give the group a name (group.id)"));
+                            Rejection.INVALID_GROUP_ID, "the group id is empty: set group.id"));
         }
         return ofShard(
                 image,
                 CoordinatorShards.shardOf(groupId, image),
-                "the topic that keeps the state of groups is not there yet: too few brokers may be alive for its replicas (offsets.topic.replication.factor)",
+                "the offsets topic does not exist yet: there may be fewer live brokers than"
+                        + " offsets.topic.replication.factor",
                 "group '" + groupId + "'",
                 listener);
     }
@@ -57,7 +57,8 @@ sealed interface CoordinatorLookup {
         short level = image.featureLevel(RulesLevels.FEATURE);
         if (level < RulesLevels.TRANSACTIONS) {
             return unsupported(
-                    "transactions need %s %d, and the cluster is at %d: bring all nodes to this build, then raise it (kafka-features upgrade --feature %s=%d)"
+                    ("transactions require %s level %d, but the cluster is at level %d: upgrade all nodes to this"
+                                    + " version, then run kafka-features upgrade --feature %s=%d")
                             .formatted(
                                     RulesLevels.FEATURE,
                                     RulesLevels.TRANSACTIONS,
@@ -69,12 +70,13 @@ sealed interface CoordinatorLookup {
             return new NotFound(
                     new Rejected(
                             Rejection.INVALID_REQUEST,
-                            "the transactional id is empty: give the producer one (transactional.id)"));
+                            "the transactional id is empty: set transactional.id on the producer"));
         }
         return ofShard(
                 image,
                 CoordinatorShards.shardOfTransaction(transactionalId, image),
-                "the topic that keeps the state of transactions is not there yet: too few brokers may be alive for its replicas (transaction.state.log.replication.factor)",
+                "the transaction state topic does not exist yet: there may be fewer live brokers than"
+                        + " transaction.state.log.replication.factor",
                 "transactional id '" + transactionalId + "'",
                 listener);
     }
@@ -95,7 +97,7 @@ sealed interface CoordinatorLookup {
         Listeners.Reachable shown = owner == null ? null : Listeners.shown(image, owner, listener);
         return shown == null
                 ? unavailable(
-                        "no gateway coordinates %s now: one with a listener %s must be alive"
+                        "no coordinator is available for %s: a gateway with listener %s must be running"
                                 .formatted(what, listener))
                 : new Found(shown.node().id(), shown.endpoint());
     }

@@ -40,7 +40,7 @@ public final class DescribeClusterHandler implements ApiHandler {
                     new DescribeClusterResponseData()
                             .setErrorCode(Errors.MISMATCHED_ENDPOINT_TYPE.code())
                             .setErrorMessage(
-                                    "this listener is for brokers (endpoint type 1), not for type "
+                                    "this listener serves endpoint type 1 (brokers), not type "
                                             + request.endpointType()));
             return;
         }

@@ -81,7 +81,7 @@ public final class DescribeConfigsHandler implements ApiHandler {
                             Errors.INVALID_REQUEST,
                             "configs of resource type "
                                     + resource.resourceType()
-                                    + " do not exist here");
+                                    + " are not supported");
         };
     }
 
@@ -133,7 +133,7 @@ public final class DescribeConfigsHandler implements ApiHandler {
             return refuse(
                     result,
                     Errors.INVALID_REQUEST,
-                    "broker " + broker + " was asked for, but this is broker " + nodeId);
+                    "the request is for broker " + broker + ", but this is broker " + nodeId);
         }
         EffectiveConfigs effective = configs.apply(image);
         for (ConfigKey key : BrokerConfigs.all().keys()) {

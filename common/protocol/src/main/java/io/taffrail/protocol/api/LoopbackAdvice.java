@@ -40,8 +40,9 @@ final class LoopbackAdvice {
         if (!leadsBack || peer.isLoopbackAddress()) {
             return null;
         }
-        return ("a client at %s is told to go on at %s:%d, which is the client's own machine: unless a port is forwarded there, "
-                        + "set the advertised host of listener %s to a name by which clients reach this node")
+        return ("a client at %s was given the advertised address %s:%d, which points to the client's own"
+                        + " machine: unless that port is forwarded, set the advertised host of listener %s to a name"
+                        + " that clients can reach")
                 .formatted(peer.getHostAddress(), host, told.port(), told.listener());
     }
 }

@@ -64,6 +64,6 @@ public final class NotCoordinatorHandler implements ApiHandler {
     /** In the place that the API has for it, as Kafka's own requests know. */
     static ApiMessage refusal(ApiKeys api, short version, ApiMessage request) {
         return Objects.requireNonNull(
-                Refusal.of(api, version, request, Errors.NOT_COORDINATOR), "an answer");
+                Refusal.of(api, version, request, Errors.NOT_COORDINATOR), "a response");
     }
 }

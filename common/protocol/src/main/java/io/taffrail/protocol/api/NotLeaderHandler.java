@@ -50,7 +50,8 @@ public final class NotLeaderHandler implements ApiHandler {
         ApiMessage refusal = refusal(api, exchange.version(), exchange.request(ApiMessage.class));
         if (refusal == null) {
             // With acks=0 no client reads an answer, but each sees that the connection ends.
-            exchange.refuse("records with acks=0 were sent to a node that leads no partition");
+            exchange.refuse(
+                    "records with acks=0 were sent to a node that is not the leader of any partition");
         } else {
             exchange.respond(refusal);
         }

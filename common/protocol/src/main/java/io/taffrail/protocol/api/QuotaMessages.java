@@ -41,7 +41,7 @@ public final class QuotaMessages {
     static String knownType(String type) {
         if (!type.equals(USER) && !type.equals(CLIENT_ID) && !type.equals(IP)) {
             throw new IllegalArgumentException(
-                    "there are no quotas for '%s': they are for %s, %s and %s"
+                    "unknown quota entity type '%s': use %s, %s or %s"
                             .formatted(type, USER, CLIENT_ID, IP));
         }
         return type;
@@ -71,7 +71,9 @@ public final class QuotaMessages {
             String type = knownType(part.entityType());
             if (names.put(type, fromWire(part.entityName())) != null) {
                 throw new IllegalArgumentException(
-                        "'" + type + "' is named more than once: name it once");
+                        "entity type '"
+                                + type
+                                + "' is listed more than once: remove the duplicate");
             }
         }
         return new QuotaEntity(names.get(USER), names.get(CLIENT_ID), names.get(IP));

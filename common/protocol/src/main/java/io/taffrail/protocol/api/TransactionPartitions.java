@@ -74,7 +74,7 @@ public final class TransactionPartitions {
             return CompletableFuture.completedFuture(
                     refused(
                             Rejection.COORDINATOR_NOT_AVAILABLE,
-                            "no gateway coordinates transactional id %s now"
+                            "no coordinator is available for transactional id %s"
                                     .formatted(claim.transactionalId())));
         }
         int lane = firstLane + Math.floorMod(claim.transactionalId().hashCode(), LANES);
@@ -90,7 +90,7 @@ public final class TransactionPartitions {
                                 ? outcome(claim, response)
                                 : refused(
                                         Rejection.NETWORK_EXCEPTION,
-                                        "the coordinator of transactional id %s does not answer: %s"
+                                        "the coordinator of transactional id %s did not respond: %s"
                                                 .formatted(
                                                         claim.transactionalId(),
                                                         failure.getMessage())));
@@ -131,7 +131,7 @@ public final class TransactionPartitions {
                 ? Optional.empty()
                 : refused(
                         reason,
-                        "the coordinator of transactional id %s says about %s-%d: %s"
+                        "the coordinator of transactional id %s returned an error for %s-%d: %s"
                                 .formatted(
                                         claim.transactionalId(),
                                         claim.topic(),

@@ -10,7 +10,7 @@ public record NodeAddress(String host, int port) {
         int colon = hostAndPort.lastIndexOf(':');
         if (colon <= 0) {
             throw new IllegalArgumentException(
-                    "'" + hostAndPort + "' is not an address: write host:port");
+                    "invalid address '" + hostAndPort + "': use host:port");
         }
         String host = hostAndPort.substring(0, colon).replace("[", "").replace("]", "");
         try {

@@ -36,7 +36,7 @@ public final class NodeClient implements AutoCloseable {
     /** The highest version that both nodes know. */
     public static final int HIGHEST_COMMON = -1;
 
-    static final String CLOSED = "is not asked any more, since this node stops";
+    static final String CLOSED = "is no longer contacted, because this node is shutting down";
     private static final int RESPONSE_BYTES_MIN = 4;
 
     private final ClientConfig config;
@@ -250,7 +250,7 @@ public final class NodeClient implements AutoCloseable {
                                         connect(address, connection, loop, asked, null);
                                     } else {
                                         connection.closeBecause(
-                                                "cannot be spoken to by TLS: " + done.cause(),
+                                                "failed the TLS handshake: " + done.cause(),
                                                 done.cause());
                                     }
                                 });

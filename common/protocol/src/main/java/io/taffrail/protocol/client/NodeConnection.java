@@ -57,7 +57,7 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
     private @Nullable Map<Short, Short> highestVersions;
     private int nextCorrelationId;
     private boolean closed;
-    private String whyClosed = "is gone";
+    private String whyClosed = "is disconnected";
 
     NodeConnection(
             NodeAddress address,
@@ -120,7 +120,7 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
         try {
             proof = security.signIn(config.clientId());
         } catch (SaslException e) {
-            fail("cannot be signed in to", e);
+            fail("could not be authenticated with", e);
             return;
         }
         if (proof == null) {
@@ -142,12 +142,13 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
         // In a transition the secret may be what changes, and the other one lets this node go on.
         boolean isUnsigned = cause instanceof SaslException && security.isTransition();
         if (cause != null && !isUnsigned) {
-            fail("does not let this node sign in: " + cause.getMessage(), cause);
+            fail("rejected this node's authentication: " + cause.getMessage(), cause);
         } else if (Boolean.TRUE.equals(isKnown) || security.isTransition()) {
             open(versions);
         } else {
             fail(
-                    "lets no node sign in: name the same file in its taffrail.security.node-secret-file as in this node's",
+                    "does not accept node authentication: set its taffrail.security.node-secret-file to the same"
+                            + " secret as on this node",
                     null);
         }
     }
@@ -202,7 +203,7 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
             waiting.answer.completeExceptionally(unavailable(whyClosed, null));
         } else if (inFlight.size() + beforeVersions.size() >= config.inFlightMax()) {
             waiting.answer.completeExceptionally(
-                    unavailable("has " + config.inFlightMax() + " unanswered requests", null));
+                    unavailable("has " + config.inFlightMax() + " requests in flight", null));
         } else if (highestVersions == null) {
             // A node that hangs still takes connections: its kernel does.
             waiting.timeout = timer(waiting);
@@ -212,7 +213,7 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
             if (highest == null || highest < waiting.wantedVersion) {
                 waiting.answer.completeExceptionally(
                         new NodeUnavailable(
-                                "node " + address + " does not answer " + waiting.api.name(),
+                                "node " + address + " does not support " + waiting.api.name(),
                                 null,
                                 true));
             } else {
@@ -233,7 +234,9 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void transmit(Waiting waiting, short version) {
-        Channel open = Objects.requireNonNull(channel, "a request before the connection");
+        Channel open =
+                Objects.requireNonNull(
+                        channel, "a request was sent before the connection was established");
         waiting.version = version;
         waiting.correlationId = nextCorrelationId++;
         List<Object> parts;
@@ -271,7 +274,7 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
         if (isSuccess) {
             waiting.answer.complete(waiting.request);
         } else {
-            waiting.answer.completeExceptionally(unavailable("did not take the request", cause));
+            waiting.answer.completeExceptionally(unavailable("did not accept the request", cause));
         }
     }
 
@@ -285,7 +288,7 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
         bytes.flip();
         Waiting waiting = inFlight.poll();
         if (waiting == null) {
-            fail("answered a request that was never sent", null);
+            fail("responded to a request that was never sent", null);
             return;
         }
         waiting.stopTimer();
@@ -297,17 +300,17 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
                             accessor, waiting.api.responseHeaderVersion(waiting.version));
             if (header.correlationId() != waiting.correlationId) {
                 throw new IllegalStateException(
-                        "answer "
+                        "received correlation id "
                                 + header.correlationId()
-                                + " came in the place of "
+                                + ", expected "
                                 + waiting.correlationId);
             }
             response = waiting.api.newResponse().get();
             response.read(accessor, waiting.version);
         } catch (RuntimeException failure) {
-            var unreadable = unavailable("sent an answer that cannot be read", failure);
+            var unreadable = unavailable("sent a malformed response", failure);
             waiting.answer.completeExceptionally(unreadable);
-            fail("sent an answer that cannot be read", failure);
+            fail("sent a malformed response", failure);
             return;
         }
         waiting.answer.complete(response);
@@ -319,8 +322,8 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
 
     private void onTimeout(Waiting waiting) {
         if (!waiting.answer.isDone()) {
-            String missed = waiting.isAnswered ? "did not answer " : "did not take ";
-            fail(missed + waiting.api.name() + " in " + waiting.timeoutMs + " ms", null);
+            String missed = waiting.isAnswered ? "did not respond to " : "did not accept ";
+            fail(missed + waiting.api.name() + " within " + waiting.timeoutMs + " ms", null);
         }
     }
 

@@ -78,7 +78,8 @@ final class NodeSignIn {
                             ? goOn(response.authBytes())
                             : CompletableFuture.failedFuture(
                                     new SaslException(
-                                            "it has another secret than this node: taffrail.security.node-secret-file must have the same text on all nodes"));
+                                            "its node secret differs from this node's: taffrail.security.node-secret-file must have the"
+                                                    + " same content on all nodes"));
                 });
     }
 }

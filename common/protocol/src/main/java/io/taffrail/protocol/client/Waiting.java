@@ -67,7 +67,7 @@ final class Waiting {
             } catch (RuntimeException refused) {
                 answer.completeExceptionally(
                         new NodeUnavailable(
-                                "node %s did not take a request of %s"
+                                "node %s did not accept a %s request"
                                         .formatted(address, sender.caller().principal()),
                                 refused));
             }

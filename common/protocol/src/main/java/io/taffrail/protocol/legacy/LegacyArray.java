@@ -12,7 +12,7 @@ final class LegacyArray {
         int length = in.readInt();
         if (length < 0 || length > in.remaining()) {
             throw new IllegalArgumentException(
-                    what + " count " + length + " is not within 0 and " + in.remaining());
+                    what + " count " + length + " is outside the range 0 to " + in.remaining());
         }
         return length;
     }

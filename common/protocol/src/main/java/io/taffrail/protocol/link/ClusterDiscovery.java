@@ -66,7 +66,7 @@ final class ClusterDiscovery {
         }
         if (followed.now().clusterId().isEmpty()) {
             // A controller that was started with us needs a moment more than we do.
-            LOG.debug("controller {} does not know its cluster yet", rota.current(), failure);
+            LOG.debug("controller {} does not have a cluster id yet", rota.current(), failure);
             notices.onUnknown(
                     attempt, rota.current(), Registration.whyUnknown(response, failure), retryMs);
             rota.pass();

@@ -269,7 +269,9 @@ public final class ControllerLink implements AutoCloseable {
         } else if (!logDirectories.isEmpty() && duplicate.isFinal(response.errorCode(), image())) {
             end(Registration.duplicate(config.nodeId(), image()));
         } else if (response.errorCode() != Errors.NONE.code()) {
-            retry("refused to register this node: " + Registration.refusal(response.errorCode()));
+            retry(
+                    "rejected this node's registration: "
+                            + Registration.refusal(response.errorCode()));
         } else if (nodeEpoch < 0) {
             onAdmitted(ofAttempt, response.brokerEpoch());
         } else {
@@ -343,11 +345,11 @@ public final class ControllerLink implements AutoCloseable {
         }
         rota.note(response != null);
         if (response == null) {
-            retry("did not answer: " + (failure == null ? "" : failure.getMessage()));
+            retry("did not respond: " + (failure == null ? "" : failure.getMessage()));
             return;
         }
         if (response.errorCode() != Errors.NONE.code()) {
-            retry("refused a heartbeat: " + Errors.forCode(response.errorCode()));
+            retry("rejected a heartbeat: " + Errors.forCode(response.errorCode()));
             return;
         }
         isServing = !response.isFenced();
@@ -383,9 +385,9 @@ public final class ControllerLink implements AutoCloseable {
             return;
         }
         if (response == null) {
-            retry("is no longer followed: " + (failure == null ? "" : failure.getMessage()));
+            retry("stopped serving metadata: " + (failure == null ? "" : failure.getMessage()));
         } else if (response.errorCode() != Errors.NONE.code()) {
-            retry("refused to be followed: " + Errors.forCode(response.errorCode()));
+            retry("rejected the metadata fetch: " + Errors.forCode(response.errorCode()));
         } else {
             followed.apply(response);
             follow(ofAttempt);

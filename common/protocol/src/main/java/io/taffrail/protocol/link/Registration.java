@@ -69,10 +69,12 @@ final class Registration {
         Errors error = Errors.forCode(code);
         return switch (error) {
             case UNSUPPORTED_VERSION ->
-                    "%s: the cluster is at a level of %s that this build does not support, which knows %s; start the build that the cluster runs"
+                    ("%s: the cluster's %s level is not supported by this version, which supports %s; start the"
+                                    + " version that the cluster runs")
                             .formatted(error, RulesLevels.FEATURE, RulesLevels.SUPPORTED);
             case CLUSTER_AUTHORIZATION_FAILED ->
-                    "%s: the nodes of this cluster have a secret; name the file with the same text in taffrail.security.node-secret-file"
+                    ("%s: this cluster requires a node secret; set taffrail.security.node-secret-file to a file"
+                                    + " containing it")
                             .formatted(error);
             default -> error.toString();
         };
@@ -89,11 +91,11 @@ final class Registration {
     static String whyUnknown(
             @Nullable FollowMetadataResponse response, @Nullable Throwable failure) {
         if (failure != null) {
-            return "does not tell its cluster: " + failure.getMessage();
+            return "did not return its cluster id: " + failure.getMessage();
         }
         return response == null || response.errorCode() == Errors.NONE.code()
-                ? "does not know its cluster yet"
-                : "refuses this node: " + refusal(response.errorCode());
+                ? "does not have a cluster id yet"
+                : "rejected this node: " + refusal(response.errorCode());
     }
 
     private static Uuid kafkaId(UUID id) {

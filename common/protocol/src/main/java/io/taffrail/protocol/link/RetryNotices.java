@@ -24,7 +24,7 @@ final class RetryNotices {
 
     void onRetry(NodeAddress controller, String why, long retryMs) {
         if (told.size() < TOLD_MAX && told.add(controller + " " + why)) {
-            LOG.info("controller {} {}; trying again every {} ms", controller, why, retryMs);
+            LOG.info("controller {} {}; retrying every {} ms", controller, why, retryMs);
         }
     }
 

@@ -81,7 +81,7 @@ public final class BatchReader implements AutoCloseable {
         int sizeBytes = header.sizeInBytes();
         if (sizeBytes < BatchHeader.SIZE_BYTES || sizeBytes > buffer.limit() - position) {
             throw new CorruptBatchException(
-                    "batch length " + header.batchLength() + " does not fit the bytes that came");
+                    "batch length " + header.batchLength() + " does not match the bytes received");
         }
         baseOffset = header.baseOffset();
         baseTimestamp = header.baseTimestamp();
@@ -110,7 +110,7 @@ public final class BatchReader implements AutoCloseable {
         var codec = Compression.forId(header.compressionId());
         if (codec == null) {
             throw new CorruptBatchException(
-                    "compression " + header.compressionId() + " is not one of 0 to 4");
+                    "unknown compression type " + header.compressionId() + ": expected 0 to 4");
         }
         if (codec == Compression.SNAPPY) {
             SnappyFrames.check(body, decompressedBytesMax, bufferedBytesMax);
@@ -141,24 +141,24 @@ public final class BatchReader implements AutoCloseable {
     public boolean next(IntConsumer onSize) throws CorruptBatchException {
         if (recordsRead == recordCount) {
             if (available(1) > 0) {
-                throw corrupt("bytes follow the last of " + recordCount + " records");
+                throw corrupt("trailing bytes after the last of " + recordCount + " records");
             }
             closeStream();
             return false;
         }
         if (available(RECORD_BYTES_MIN) < RECORD_BYTES_MIN) {
-            throw corrupt("the batch ends early");
+            throw corrupt("the batch is truncated");
         }
         int length = varint(limit);
         if (length < RECORD_BYTES_MIN - 1 || length > recordBytesMax) {
-            throw corrupt("record length " + length + " is not within 6 and " + recordBytesMax);
+            throw corrupt("record length " + length + " is not from 6 to " + recordBytesMax);
         }
         if (stream != null && length > bufferedBytesMax) {
             throw CorruptBatchException.tooLarge("record " + recordsRead, length, bufferedBytesMax);
         }
         onSize.accept(length);
         if (available(length) < length) {
-            throw corrupt("record length " + length + " goes beyond the batch");
+            throw corrupt("record length " + length + " exceeds the batch");
         }
         parse(at + length);
         recordsRead++;
@@ -207,13 +207,13 @@ public final class BatchReader implements AutoCloseable {
             skip(varint(end), end, "header value");
         }
         if (at != end) {
-            throw corrupt("its fields end " + (end - at) + " bytes before its length says");
+            throw corrupt("its fields end " + (end - at) + " bytes before its declared length");
         }
     }
 
     private void skip(int length, int end, String what) throws CorruptBatchException {
         if (length < -1 || length > end - at) {
-            throw corrupt(what + " length " + length + " goes beyond the record");
+            throw corrupt(what + " length " + length + " exceeds the record");
         }
         at += Math.max(length, 0);
     }
@@ -227,7 +227,7 @@ public final class BatchReader implements AutoCloseable {
                 return (value >>> 1) ^ -(value & 1);
             }
         }
-        throw corrupt("a variable-length integer does not end");
+        throw corrupt("unterminated variable-length integer");
     }
 
     private long varlong(int end) throws CorruptBatchException {
@@ -239,7 +239,7 @@ public final class BatchReader implements AutoCloseable {
                 return (value >>> 1) ^ -(value & 1);
             }
         }
-        throw corrupt("a variable-length integer does not end");
+        throw corrupt("unterminated variable-length integer");
     }
 
     /** Brings up to {@code wanted} bytes into the window, and tells how many there are. */
@@ -275,7 +275,7 @@ public final class BatchReader implements AutoCloseable {
                 decompressedBytes += count;
                 if (decompressedBytes > decompressedBytesMax) {
                     String remedy = decompressedBytesMax + " bytes: send smaller batches";
-                    throw corrupt("the batch unpacks to more than " + remedy);
+                    throw corrupt("the batch decompresses to more than " + remedy);
                 }
             }
         } catch (IOException | RuntimeException e) {

@@ -38,7 +38,7 @@ public final class BatchRecompressor {
         Compression source = Compression.forId(header.compressionId());
         if (source == null) {
             throw new CorruptBatchException(
-                    "compression " + header.compressionId() + " is not one of 0 to 4");
+                    "unknown compression type " + header.compressionId() + ": expected 0 to 4");
         }
         if (source == wanted.compression()) {
             return batch;

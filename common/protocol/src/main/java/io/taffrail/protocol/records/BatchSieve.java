@@ -98,7 +98,7 @@ public final class BatchSieve implements AutoCloseable {
         Compression codec = Compression.forId(header.compressionId());
         if (codec == null) {
             throw new CorruptBatchException(
-                    "compression " + header.compressionId() + " is not one of 0 to 4");
+                    "unknown compression type " + header.compressionId() + ": expected 0 to 4");
         }
         // With room for longer timestamps: growing would hold a large batch once more.
         long roomBytes =

@@ -14,7 +14,8 @@ public final class CorruptBatchException extends Exception {
 
     static CorruptBatchException tooLarge(String what, long sizeBytes, int bytesMax) {
         return new CorruptBatchException(
-                "%s decompresses to %d bytes, and the broker's heap allows %d: raise TAFFRAIL_HEAP, or send smaller records and batches"
+                ("%s decompresses to %d bytes, but the broker's heap allows %d: increase TAFFRAIL_HEAP, or"
+                                + " send smaller records and batches")
                         .formatted(what, sizeBytes, bytesMax));
     }
 }

@@ -74,7 +74,7 @@ public final class MessageSetReader {
             }
         }
         if (batch.isEmpty()) {
-            throw new CorruptBatchException("the message set holds no message");
+            throw new CorruptBatchException("the message set is empty");
         }
         return batch.build();
     }
@@ -87,7 +87,7 @@ public final class MessageSetReader {
         int messageBytes = messageBytes(set.getInt(at + Long.BYTES));
         if (messageBytes > left) {
             throw new CorruptBatchException(
-                    "message size " + messageBytes + " goes beyond its set");
+                    "message size " + messageBytes + " exceeds the message set");
         }
         return set.slice(at, messageBytes);
     }
@@ -109,7 +109,9 @@ public final class MessageSetReader {
     private static void checkMagic(byte magic) throws CorruptBatchException {
         if (magic < 0 || magic > 1) {
             throw new CorruptBatchException(
-                    "magic " + magic + " is not 0 or 1: batches need a Produce of version 3");
+                    "magic "
+                            + magic
+                            + " is not 0 or 1: record batches require Produce version 3 or later");
         }
     }
 
@@ -117,9 +119,9 @@ public final class MessageSetReader {
         var codec = Compression.forId(attributes & CODEC_MASK);
         if (codec == null || codec == Compression.ZSTD) {
             throw new CorruptBatchException(
-                    "compression "
+                    "unsupported compression type "
                             + (attributes & CODEC_MASK)
-                            + " is not one of 0 to 3, which is what message sets know");
+                            + ": message sets support 0 to 3");
         }
         return codec;
     }
@@ -127,7 +129,7 @@ public final class MessageSetReader {
     private static int messageBytes(int length) throws CorruptBatchException {
         if (length < MESSAGE_BYTES_MIN || length > Integer.MAX_VALUE - PREFIX_BYTES) {
             throw new CorruptBatchException(
-                    "message length " + length + " is below " + MESSAGE_BYTES_MIN);
+                    "message length " + length + " is below the minimum of " + MESSAGE_BYTES_MIN);
         }
         return PREFIX_BYTES + length;
     }
@@ -138,7 +140,7 @@ public final class MessageSetReader {
         crc.reset();
         crc.update(message.slice(MAGIC_AT, message.limit() - MAGIC_AT));
         if ((int) crc.getValue() != message.getInt(CRC_AT)) {
-            throw new CorruptBatchException("the CRC of a message does not match its bytes");
+            throw new CorruptBatchException("a message failed its CRC check");
         }
         return codec(message.get(ATTRIBUTES_AT));
     }
@@ -182,14 +184,14 @@ public final class MessageSetReader {
         }
         ByteBuffer message = ByteBuffer.allocate(messageBytes).put(prefix).put(rest).flip();
         if (check(message) != Compression.NONE) {
-            throw new CorruptBatchException("a compressed message holds another one");
+            throw new CorruptBatchException("nested compressed messages are not allowed");
         }
         return message;
     }
 
     private CorruptBatchException tooMuch() {
         return new CorruptBatchException(
-                "the message sets unpack to more than "
+                "the message sets decompress to more than "
                         + unpackedBytesMax
                         + " bytes: send smaller sets");
     }
@@ -205,8 +207,7 @@ public final class MessageSetReader {
         }
         int length = message.getInt();
         if (length < -1 || length > message.remaining()) {
-            throw new CorruptBatchException(
-                    what + " length " + length + " goes beyond the message");
+            throw new CorruptBatchException(what + " length " + length + " exceeds the message");
         }
         if (length < 0) {
             return null;
@@ -238,7 +239,9 @@ public final class MessageSetReader {
             ByteBuffer value = field(message, "value");
             if (message.hasRemaining()) {
                 throw new CorruptBatchException(
-                        "a message ends " + message.remaining() + " bytes before its length says");
+                        "a message ends "
+                                + message.remaining()
+                                + " bytes before its declared length");
             }
             batch.append(timestampMs, key, value, List.of());
         }

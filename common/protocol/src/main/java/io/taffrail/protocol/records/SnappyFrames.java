@@ -32,14 +32,14 @@ final class SnappyFrames {
                 at += Integer.BYTES;
                 if (chunkBytes <= 0 || chunkBytes > body.limit() - at) {
                     throw new CorruptBatchException(
-                            "snappy chunk length " + chunkBytes + " goes beyond the batch");
+                            "snappy chunk length " + chunkBytes + " exceeds the batch");
                 }
             }
             long blockBytes = unpackedLength(body, at, at + chunkBytes);
             unpackedBytes += blockBytes;
             if (unpackedBytes > unpackedBytesMax) {
                 throw new CorruptBatchException(
-                        "the batch unpacks to more than "
+                        "the batch decompresses to more than "
                                 + unpackedBytesMax
                                 + " bytes: send smaller batches");
             }

@@ -63,7 +63,7 @@ final class Certificates {
         }
         if (!isOfCertificate) {
             throw new IllegalArgumentException(
-                    "the key is not that of the certificate: replace both files");
+                    "the private key does not match the certificate: replace both files");
         }
     }
 

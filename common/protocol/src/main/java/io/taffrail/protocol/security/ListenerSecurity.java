@@ -106,7 +106,7 @@ public final class ListenerSecurity {
 
     /** For one connection of an encrypted listener. */
     public SslHandler encrypting() {
-        return Objects.requireNonNull(keys, "a listener in plain text").ofServer(work);
+        return Objects.requireNonNull(keys, "a plaintext listener").ofServer(work);
     }
 
     /** Whether clients may also come as they did before the listener was secured. */

@@ -52,23 +52,24 @@ public final class NodeSecret {
      */
     public static NodeSecret read(Path file) {
         String remedy =
-                "write the same random text of at least %d characters into that file on every node, as from openssl rand -base64 32"
+                ("write the same random secret of at least %d characters to that file on every node, for"
+                                + " example from openssl rand -base64 32")
                         .formatted(CHARACTERS_MIN);
         String text;
         try {
             text = Files.readString(file).strip();
         } catch (NoSuchFileException e) {
             throw new IllegalArgumentException(
-                    "the secret of nodes, %s, does not exist: %s".formatted(file, remedy), e);
+                    "the node secret file %s does not exist: %s".formatted(file, remedy), e);
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "the secret of nodes, %s, cannot be read (%s): let the user %s read it"
+                    "the node secret file %s cannot be read (%s): grant user %s read access"
                             .formatted(file, e, System.getProperty("user.name")),
                     e);
         }
         if (text.length() < CHARACTERS_MIN) {
             throw new IllegalArgumentException(
-                    "the secret of nodes, %s, has %d characters: %s"
+                    "the node secret in %s has only %d characters: %s"
                             .formatted(file, text.length(), remedy));
         }
         return new NodeSecret(text);
@@ -131,6 +132,6 @@ public final class NodeSecret {
     /** It does not belong into logs. */
     @Override
     public String toString() {
-        return "the secret of nodes";
+        return "the node secret";
     }
 }

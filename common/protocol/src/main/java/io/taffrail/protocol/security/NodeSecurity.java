@@ -68,7 +68,9 @@ public final class NodeSecurity implements AutoCloseable {
                 trust.ofCluster() != null || !isAskedFor ? trust.ofCluster() : trust.ofProcess();
         if (secret == null && hasRules) {
             LOG.warn(
-                    "there are ACLs, and nodes do not prove that they are nodes: name the same file on all of them in taffrail.security.node-secret-file, or let super.users have what their certificates say");
+                    "ACLs are enabled, but nodes do not authenticate to each other: set"
+                            + " taffrail.security.node-secret-file to the same secret on all nodes, or add their"
+                            + " certificate principals to super.users");
         }
         // Half, because a password takes milliseconds of a processor, and many may come at once.
         this.work =
@@ -103,7 +105,8 @@ public final class NodeSecurity implements AutoCloseable {
     private ListenerSecurity ofNodes(String name, boolean isOfControllers) {
         if (secret == null && settings.protocol(name).hasPasswords()) {
             throw new IllegalArgumentException(
-                    "listener %s asks for passwords, and nodes have none: name a file with the same random text on every node in taffrail.security.node-secret-file"
+                    ("listener %s requires SASL authentication, but there is no node secret: set"
+                                    + " taffrail.security.node-secret-file to a file with the same random secret on every node")
                             .formatted(name));
         }
         return listener(name, secret, isOfControllers);
@@ -114,7 +117,9 @@ public final class NodeSecurity implements AutoCloseable {
         ListenerProtocol protocol = settings.protocol(name);
         if (trust.isTransition() && protocol != ListenerProtocol.PLAINTEXT) {
             LOG.warn(
-                    "listener {} still takes clients and nodes that do not encrypt and sign in, since taffrail.security.transition is on: turn it off when all nodes have their certificates and their secret",
+                    "listener {} still accepts unencrypted and unauthenticated clients and nodes, because"
+                            + " taffrail.security.transition is enabled: disable it once all nodes have their certificates"
+                            + " and the node secret",
                     name);
         }
         return new ListenerSecurity(
@@ -160,7 +165,7 @@ public final class NodeSecurity implements AutoCloseable {
         }
         if (mechanisms.isEmpty()) {
             throw new IllegalArgumentException(
-                    "listener %s asks for passwords, and %s is empty: name at least one"
+                    "listener %s requires SASL authentication, but %s is empty: list at least one mechanism"
                             .formatted(listener, ListenerConfigs.SASL_ENABLED_MECHANISMS));
         }
         return mechanisms;

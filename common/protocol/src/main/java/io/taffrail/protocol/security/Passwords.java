@@ -89,11 +89,11 @@ public final class Passwords {
     public static ScramCredential credential(String mechanism, String password) {
         if (!ScramMechanism.isScram(mechanism)) {
             throw new IllegalArgumentException(
-                    "%s is not a mechanism that passwords are kept for: use one of %s"
+                    "passwords cannot be stored for mechanism %s: use one of %s"
                             .formatted(mechanism, ScramMechanism.mechanismNames()));
         }
         if (password.isEmpty()) {
-            throw new IllegalArgumentException("the password is empty: give one");
+            throw new IllegalArgumentException("the password must not be empty");
         }
         var made =
                 formatter(ScramMechanism.forMechanismName(mechanism))
@@ -162,7 +162,7 @@ public final class Passwords {
         try {
             return new ScramFormatter(mechanism);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java cannot compute " + mechanism, e);
+            throw new IllegalStateException("this JVM does not support " + mechanism, e);
         }
     }
 

@@ -47,7 +47,8 @@ final class PlainUsers {
             // Its text has passwords in it, so that it is not repeated.
             if (text.isBlank()) {
                 LOG.warn(
-                        "{} ({}) adds no users to listener {}: it has no section KafkaServer that can be read; write one with {} or set {}",
+                        "{} ({}) adds no users to listener {}: it has no readable KafkaServer section; add one with"
+                                + " {} or set {}",
                         file,
                         FILE,
                         listener,
@@ -56,7 +57,7 @@ final class PlainUsers {
                 return Map.of();
             }
             throw new IllegalArgumentException(
-                    "%s of listener %s cannot be read: write %s"
+                    "cannot parse %s of listener %s: use the form %s"
                             .formatted(ListenerConfigs.SASL_JAAS_CONFIG, listener, FORM));
         }
     }

@@ -96,8 +96,7 @@ public final class QuorumKeys {
             return first(factory.getTrustManagers(), X509ExtendedTrustManager.class);
         } catch (GeneralSecurityException e) {
             throw new IllegalArgumentException(
-                    "controllers cannot use the certificates that they trust: " + e.getMessage(),
-                    e);
+                    "controllers cannot use their trusted certificates: " + e.getMessage(), e);
         }
     }
 
@@ -118,7 +117,7 @@ public final class QuorumKeys {
                                 .anyMatch(this::isHost);
         if (!isController) {
             throw new CertificateException(
-                    "the certificate of %s names none of the controllers' hosts, which are %s"
+                    "the certificate of %s matches none of the controller hosts %s"
                             .formatted(chain[0].getSubjectX500Principal(), hosts));
         }
     }

@@ -57,7 +57,8 @@ final class SignedTokens implements AuthenticateCallbackHandler {
                 settings.get(listener, MECHANISM, ListenerConfigs.JWKS_ENDPOINT_URL).strip();
         if (!address.matches("(https?|file):.+")) {
             throw new IllegalArgumentException(
-                    "listener %s takes tokens (%s), and %s '%s' says not where the keys are that they are signed with: write an http, https or file address"
+                    ("listener %s accepts tokens (%s), but %s '%s' is not a valid location for the signing keys:"
+                                    + " use an http, https or file URL")
                             .formatted(
                                     listener,
                                     MECHANISM,
@@ -99,8 +100,8 @@ final class SignedTokens implements AuthenticateCallbackHandler {
                                 new JsonWebKeySet(Files.readString(file)).getJsonWebKeys())
                         .resolveKey(token, nesting);
             } catch (IOException | JoseException e) {
-                LOG.error("the keys of tokens in {} cannot be read: {}", file, e.toString());
-                throw new UnresolvableKeyException("the keys cannot be read", e);
+                LOG.error("cannot read the token signing keys from {}: {}", file, e.toString());
+                throw new UnresolvableKeyException("the signing keys cannot be read", e);
             }
         };
     }
@@ -142,7 +143,7 @@ final class SignedTokens implements AuthenticateCallbackHandler {
         try {
             callback.token(validator.validate(callback.tokenValue()));
         } catch (JwtValidatorException e) {
-            LOG.debug("a token was refused", e);
+            LOG.debug("a token was rejected", e);
             callback.error("invalid_token", null, null);
         }
     }

@@ -79,10 +79,11 @@ final class TlsKeys {
         var keys = new TlsKeys("listener " + name, settings, true);
         if (keys.stores().own() == null) {
             throw new IllegalArgumentException(
-                    "listener %s is to be encrypted and has no certificate: set ssl.keystore.location, or make one with `taffrail secure`"
+                    ("listener %s requires TLS but has no certificate: set ssl.keystore.location, or create one"
+                                    + " with `taffrail secure`")
                             .formatted(name));
         }
-        LOG.info("listener {} has the certificate of {}", name, keys.subject());
+        LOG.info("listener {} uses the certificate of {}", name, keys.subject());
         return keys;
     }
 
@@ -126,10 +127,13 @@ final class TlsKeys {
         read = now;
         try {
             opened = open();
-            LOG.info("{} has new certificates, its own of {}", owner, subject());
+            LOG.info(
+                    "{} reloaded its certificates and now uses the certificate of {}",
+                    owner,
+                    subject());
         } catch (RuntimeException | GeneralSecurityException | SSLException e) {
             LOG.error(
-                    "{} keeps its certificates, since the files that have changed cannot be used: {}",
+                    "{} keeps its current certificates, because the changed files cannot be used: {}",
                     owner,
                     reason(e));
         }

@@ -169,7 +169,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             case DecoderException broken when broken.getCause() instanceof SSLException why ->
                     signIn.onNotEncrypted(why);
             default -> {
-                LOG.error("connection of {} failed", peer(), cause);
+                LOG.error("connection from {} failed", peer(), cause);
                 channel.close();
             }
         }
@@ -191,7 +191,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             if (!refused) {
                 refused = true;
                 observer.onRefused();
-                LOG.info("closing the connection of {}: {}", peer(), why);
+                LOG.info("closing the connection from {}: {}", peer(), why);
                 channel.close();
             }
         });
@@ -262,11 +262,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
                             response);
         } catch (RuntimeException failure) {
             LOG.error(
-                    "the answer to {} v{} cannot be written",
+                    "cannot write the response to {} v{}",
                     exchange.api().name(),
                     exchange.version(),
                     failure);
-            refuse("an answer could not be written");
+            refuse("a response could not be written");
             return;
         }
         for (Object part : parts) {

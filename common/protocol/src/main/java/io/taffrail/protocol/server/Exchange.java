@@ -276,7 +276,7 @@ public final class Exchange {
             work.run();
         } catch (RuntimeException failure) {
             LOG.error("{} v{} failed", api.name(), version, failure);
-            refuse("the request could not be answered");
+            refuse("the request could not be processed");
         }
     }
 
@@ -310,8 +310,8 @@ public final class Exchange {
         try {
             to.accept(answer);
         } catch (RuntimeException failure) {
-            LOG.error("an answer to {} could not be translated", api.name(), failure);
-            refuse("an answer could not be translated");
+            LOG.error("cannot convert the response to {}", api.name(), failure);
+            refuse("a response could not be converted");
         }
     }
 

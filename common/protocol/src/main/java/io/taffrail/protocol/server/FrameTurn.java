@@ -48,7 +48,8 @@ final class FrameTurn implements FrameReader.LargeFrames {
 
         void endSilent() {
             connection.refuse(
-                    "it sent nothing for %d s in the middle of a request of %d bytes, for whose memory others wait"
+                    ("it was idle for %d s in the middle of a request of %d bytes while other requests were"
+                                    + " waiting for memory")
                             .formatted(
                                     TimeUnit.NANOSECONDS.toSeconds(ArrivingFrames.SILENCE_NS_MAX),
                                     bytes));
@@ -86,7 +87,8 @@ final class FrameTurn implements FrameReader.LargeFrames {
             }
             case REFUSED ->
                     connection.refuse(
-                            "its request of %d bytes would be the %dth to wait for the %d bytes that arriving requests may take: send less at once, or raise TAFFRAIL_DIRECT_MEMORY"
+                            ("its request of %d bytes would be number %d in the queue for the %d bytes reserved for"
+                                            + " incoming requests: send less data at once, or increase TAFFRAIL_DIRECT_MEMORY")
                                     .formatted(
                                             frameBytes,
                                             ArrivingFrames.WAITING_MAX + 1,

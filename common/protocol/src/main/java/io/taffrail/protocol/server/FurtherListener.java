@@ -24,12 +24,13 @@ import java.util.Set;
 public record FurtherListener(
         String name, String host, int port, String advertisedHost, int advertisedPort) {
 
-    private static final String FORM = "write NAME://host:port, as in HOST://0.0.0.0:19092";
+    private static final String FORM = "use NAME://host:port, for example HOST://0.0.0.0:19092";
 
     public FurtherListener {
         if (name.equals(Endpoint.KAFKA)) {
             throw new IllegalArgumentException(
-                    "a further listener is called KAFKA, which is the name of the first: choose another");
+                    "an additional listener is named KAFKA, which is reserved for the primary listener: choose"
+                            + " another name");
         }
         requireReachable("listener " + name, advertisedHost);
     }
@@ -54,7 +55,9 @@ public record FurtherListener(
             Endpoint bound = endpoint(text);
             if (!names.add(bound.listener())) {
                 throw new IllegalArgumentException(
-                        "listener " + bound.listener() + " is there twice: give each its own name");
+                        "listener "
+                                + bound.listener()
+                                + " is defined twice: give each listener a unique name");
             }
             Endpoint clients = told.remove(bound.listener());
             found.add(
@@ -67,7 +70,7 @@ public record FurtherListener(
         }
         if (!told.isEmpty()) {
             throw new IllegalArgumentException(
-                    "%s is advertised, but nothing listens for it: add it to the further listeners, which are %s"
+                    "%s is advertised but is not a listener: add it to the additional listeners, currently %s"
                             .formatted(told.values().iterator().next(), listeners));
         }
         return found;
@@ -82,7 +85,8 @@ public record FurtherListener(
         boolean isAny = advertisedHost.equals("0.0.0.0") || advertisedHost.equals("::");
         if (isAny) {
             throw new IllegalArgumentException(
-                    "%s advertises %s, and no client can connect to that: set the advertised host to the name by which clients reach this node"
+                    ("%s advertises %s, which clients cannot connect to: set the advertised host to a name that"
+                                    + " clients can reach")
                             .formatted(what, advertisedHost));
         }
     }
@@ -96,7 +100,7 @@ public record FurtherListener(
         int scheme = text.indexOf("://");
         int colon = text.lastIndexOf(':');
         if (scheme <= 0 || colon <= scheme + 3) {
-            throw new IllegalArgumentException("'" + text + "' is not a listener: " + FORM);
+            throw new IllegalArgumentException("invalid listener '" + text + "': " + FORM);
         }
         String host = text.substring(scheme + 3, colon).replace("[", "").replace("]", "");
         try {

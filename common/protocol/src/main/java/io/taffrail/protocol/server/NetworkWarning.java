@@ -37,8 +37,9 @@ public final class NetworkWarning {
     public static @Nullable String of(String listener, String host, int port, String allows) {
         return !isOpen(host)
                 ? null
-                : ("listener %s at %s:%d is OPEN TO THE NETWORK WITHOUT AUTHENTICATION: every client that reaches it can %s. "
-                                + "Let it listen on 127.0.0.1, keep others away with a firewall or a network policy, or have clients sign in (docs/SECURITY.md)")
+                : ("listener %s at %s:%d is OPEN TO THE NETWORK WITHOUT AUTHENTICATION: any client that reaches"
+                                + " it can %s. Bind it to 127.0.0.1, restrict access with a firewall or a network policy, or"
+                                + " require authentication (docs/SECURITY.md)")
                         .formatted(listener, host, port, allows);
     }
 }

@@ -43,7 +43,7 @@ final class RequestParser {
         ApiHandler handler = router.find(key);
         Api api = ApiCatalog.find(key);
         if (handler == null || api == null) {
-            throw new MalformedFrame("nothing here answers the API key " + key);
+            throw new MalformedFrame("unsupported API key " + key);
         }
         boolean hasRecords =
                 key == ApiKeys.PRODUCE.id
@@ -55,10 +55,10 @@ final class RequestParser {
                     api.name()
                             + " request of "
                             + bytes.remaining()
-                            + " bytes is above "
+                            + " bytes exceeds the limit of "
                             + controlRequestBytesMax
-                            + ", the smaller of 100 MiB and an eighth of the heap: send less at once, or"
-                            + " give the node more (TAFFRAIL_HEAP)");
+                            + ", the smaller of 100 MiB and an eighth of the heap: send less data at once, or increase"
+                            + " TAFFRAIL_HEAP");
         }
         if (!handler.range().includes(version)) {
             if (key == ApiKeys.API_VERSIONS.id) {
@@ -68,7 +68,7 @@ final class RequestParser {
                     api.name()
                             + " v"
                             + version
-                            + " is not among v"
+                            + " is outside the supported range v"
                             + handler.range().min()
                             + " to v"
                             + handler.range().max());
@@ -81,7 +81,7 @@ final class RequestParser {
                     api, version, header.correlationId(), header.clientId(), request, handler);
         } catch (RuntimeException e) {
             throw new MalformedFrame(
-                    api.name() + " v" + version + " cannot be read: " + e.getMessage());
+                    "cannot parse " + api.name() + " v" + version + ": " + e.getMessage());
         }
     }
 

@@ -20,7 +20,7 @@ public final class SharedListener {
     public void bring(Collection<? extends ApiHandler> handlers) {
         if (opened.isDone()) {
             throw new IllegalStateException(
-                    "the listener is open, and its table of handlers is made: bring them before the roles start");
+                    "the listener is already open: register handlers before the roles start");
         }
         guests.addAll(handlers);
     }

@@ -79,7 +79,8 @@ final class SignIn {
         if (asked.mustSignIn() && known == null) {
             onRefused(
                     "nothing",
-                    "it sent a request first: set its security.protocol=%s, and sasl.mechanism to one of %s"
+                    ("it sent a request before authenticating: set its security.protocol=%s and sasl.mechanism to"
+                                    + " one of %s")
                             .formatted(asked.protocol(), asked.mechanisms()));
             connection.end();
             return false;
@@ -122,7 +123,8 @@ final class SignIn {
         } catch (IOException e) {
             onRefused(
                     "certificate",
-                    "ssl.principal.mapping.rules has no name for it: " + e.getMessage());
+                    "no rule in ssl.principal.mapping.rules matches its certificate: "
+                            + e.getMessage());
             connection.end();
         }
     }
@@ -132,7 +134,7 @@ final class SignIn {
         onRefused(
                 "TLS",
                 why instanceof NotSslRecordException
-                        ? "it speaks plain text: set its security.protocol=" + asked.protocol()
+                        ? "it connected without TLS: set its security.protocol=" + asked.protocol()
                         : String.valueOf(why.getMessage()));
         connection.end();
     }
@@ -149,11 +151,11 @@ final class SignIn {
         try {
             session = asked.begin(mechanism);
         } catch (SaslException e) {
-            connection.refuse("it could not sign in by " + mechanism + ": " + e.getMessage());
+            connection.refuse(mechanism + " authentication failed: " + e.getMessage());
             return;
         }
         if (session == null) {
-            onRefused(mechanism, "there is no such mechanism here");
+            onRefused(mechanism, "the mechanism is not enabled");
             exchange.respondLast(response.setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code()));
             return;
         }
@@ -170,8 +172,8 @@ final class SignIn {
         if (underWay == null) {
             String why =
                     asked.canSignIn()
-                            ? "SaslAuthenticate comes after SaslHandshake"
-                            : "this listener is without passwords: use security.protocol="
+                            ? "SaslAuthenticate must follow SaslHandshake"
+                            : "this listener does not use SASL: set security.protocol="
                                     + asked.protocol();
             exchange.respond(
                     response.setErrorCode(Errors.ILLEGAL_SASL_STATE.code()).setErrorMessage(why));
@@ -223,7 +225,7 @@ final class SignIn {
         frame.release();
         SaslSession underWay = session;
         if (underWay == null) {
-            connection.refuse("it sent a token for nothing");
+            connection.refuse("it sent an unexpected SASL token");
             return;
         }
         take(
@@ -240,7 +242,7 @@ final class SignIn {
 
     private void take(SaslSession underWay, byte[] token, Consumer<Step> answer) {
         if (isBusy) {
-            connection.refuse("it did not wait for the answer to its last token");
+            connection.refuse("it did not wait for the response to its previous SASL token");
             return;
         }
         isBusy = true;
@@ -251,7 +253,7 @@ final class SignIn {
                         connection.onLoop(() -> onStep(underWay, step, answer));
                     });
         } catch (RejectedExecutionException closed) {
-            connection.refuse("this node stops");
+            connection.refuse("this node is shutting down");
         }
     }
 

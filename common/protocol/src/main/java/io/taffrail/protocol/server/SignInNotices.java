@@ -36,7 +36,7 @@ final class SignInNotices {
         observer.onSignInRefused();
         if (refused.isDue()) {
             LOG.warn(
-                    "a client at {} was refused at listener {} (by {}): {}{}",
+                    "rejected a client at {} on listener {} (mechanism {}): {}{}",
                     host,
                     listener,
                     printable(how),
@@ -50,7 +50,7 @@ final class SignInNotices {
         observer.onLack();
         if (lacks.isDue()) {
             LOG.info(
-                    "{} at {} lacks a right that its {} needs at listener {}: add an ACL if it should have one{}",
+                    "{} at {} lacks a permission required for {} on listener {}: add an ACL to grant it{}",
                     printable(caller.principal().toString()),
                     caller.host(),
                     api.name(),
@@ -63,7 +63,8 @@ final class SignInNotices {
     void onUnsigned(String listener, String host) {
         if (unsigned.isDue()) {
             LOG.warn(
-                    "a client at {} comes to listener {} as before it was secured, and will be refused there without taffrail.security.transition{}",
+                    "a client at {} connected to listener {} without its required security, and will be rejected"
+                            + " once taffrail.security.transition is disabled{}",
                     host,
                     listener,
                     unsigned.others());
@@ -103,7 +104,7 @@ final class SignInNotices {
         synchronized String others() {
             long count = untold;
             untold = 0;
-            return count == 0 ? "" : " (and " + count + " more since the last such line)";
+            return count == 0 ? "" : " (and " + count + " more since the last report)";
         }
     }
 }

@@ -159,7 +159,7 @@ public final class WireServer implements AutoCloseable {
             // Netty's own words come first, and end in those of the system.
             String why = String.valueOf(binding.cause().getMessage()).replaceFirst("^bind.*: ", "");
             throw new IOException(
-                    "cannot listen on %s:%d (%s): stop what listens there, or choose another port"
+                    "cannot listen on %s:%d (%s): stop the process that uses the port, or choose another port"
                             .formatted(host, port, why),
                     binding.cause());
         }
@@ -180,7 +180,8 @@ public final class WireServer implements AutoCloseable {
             LOG.warn(warning);
         } else if (asked.knowsClients() && !rules.settings().areAclsOn()) {
             LOG.info(
-                    "clients of listener {} sign in, and each user may do everything: authorizer.class.name makes ACLs count",
+                    "listener {} authenticates clients, but every user has full access: set"
+                            + " authorizer.class.name to enforce ACLs",
                     name);
         }
     }
@@ -210,9 +211,7 @@ public final class WireServer implements AutoCloseable {
                 }
             }
             if (ended > 0) {
-                LOG.info(
-                        "{} connections ended, since the passwords of their users were changed",
-                        ended);
+                LOG.info("closed {} connections because their users' passwords changed", ended);
             }
         }
         group.schedule(() -> endRevoked(asked, users), LOOK_MS, TimeUnit.MILLISECONDS);
@@ -286,7 +285,8 @@ public final class WireServer implements AutoCloseable {
         boolean isNews = toldNs == 0 || nowNs - toldNs >= TELL_AGAIN_NS;
         if (isNews && toldOfTooManyNs.compareAndSet(toldNs, nowNs)) {
             LOG.warn(
-                    "new connections of Kafka clients are closed: {} are open, which is all that this node takes: close some, add nodes, or raise its heap (TAFFRAIL_HEAP) and its limit of open files (ulimit -n)",
+                    "rejecting new Kafka client connections: the limit of {} is reached; close connections, add"
+                            + " nodes, or increase the heap (TAFFRAIL_HEAP) and the open file limit (ulimit -n)",
                     config.connectionsMax());
         }
     }

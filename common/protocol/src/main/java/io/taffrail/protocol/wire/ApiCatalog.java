@@ -67,7 +67,7 @@ public final class ApiCatalog {
     public static Api get(short key) {
         Api api = BY_KEY.get(key);
         if (api == null) {
-            throw new IllegalArgumentException("no API has the key " + key);
+            throw new IllegalArgumentException("unknown API key " + key);
         }
         return api;
     }

@@ -45,7 +45,7 @@ final class FilePieces implements ChunkedInput<ByteBuf> {
                 long position = records.position() + sentBytes + piece.writerIndex();
                 int read = piece.writeBytes(records.channel(), position, piece.writableBytes());
                 if (read <= 0) {
-                    throw new IOException("the segment ends at " + position + ", too early");
+                    throw new IOException("the segment ends unexpectedly at " + position);
                 }
             }
         } catch (IOException | RuntimeException failure) {

@@ -93,15 +93,17 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
             in.skipBytes(in.readableBytes());
             if (Encryption.isSeenIn(length)) {
                 throw new MalformedFrame(
-                        "it speaks TLS, and is spoken to in plain text: set the same security protocol on both sides");
+                        "the peer uses TLS, but this connection is plaintext: set the same security protocol on both"
+                                + " sides");
             }
             throw new MalformedFrame(
-                    "a frame of "
+                    "frame size "
                             + length
-                            + " bytes is outside of "
+                            + " is outside the range "
                             + frameBytesMin
                             + " to "
-                            + frameBytesMax);
+                            + frameBytesMax
+                            + " bytes");
         }
         ByteBuf current = frame;
         if (current == null) {

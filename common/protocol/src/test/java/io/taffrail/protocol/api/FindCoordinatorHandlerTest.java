@@ -75,7 +75,7 @@ class FindCoordinatorHandlerTest {
                 ask(SEVERAL_KEYS, CoordinatorShards.SHARE, "x").coordinators().getFirst();
 
         assertThat(Errors.forCode(answer.errorCode())).isEqualTo(Errors.UNSUPPORTED_VERSION);
-        assertThat(answer.errorMessage()).contains("here yet");
+        assertThat(answer.errorMessage()).contains("share groups are not supported");
     }
 
     @Test

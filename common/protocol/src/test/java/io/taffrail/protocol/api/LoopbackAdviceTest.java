@@ -14,7 +14,10 @@ class LoopbackAdviceTest {
     void aClientFromElsewhereThatIsSentToItselfIsSpokenOf() throws Exception {
         for (String host : List.of("localhost", "127.0.0.1", "::1")) {
             assertThat(advice("172.18.0.5", host))
-                    .contains("a client at 172.18.0.5 is told to go on at " + host + ":9092")
+                    .contains(
+                            "a client at 172.18.0.5 was given the advertised address "
+                                    + host
+                                    + ":9092")
                     .contains("set the advertised host of listener KAFKA");
         }
     }

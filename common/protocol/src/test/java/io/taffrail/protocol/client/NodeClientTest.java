@@ -87,7 +87,7 @@ class NodeClientTest {
                     .failsWithin(Duration.ZERO)
                     .withThrowableThat()
                     .withCauseInstanceOf(NodeUnavailable.class)
-                    .withMessageContaining("since this node stops");
+                    .withMessageContaining("because this node is shutting down");
             assertThat(client.sendUnanswered(address, 0, new ProduceRequestData(), 1_000))
                     .isCompletedExceptionally();
         }
@@ -171,7 +171,7 @@ class NodeClientTest {
                         100,
                         DescribeClusterResponseData.class);
         assertThatThrownBy(() -> waiting.get(10, TimeUnit.SECONDS))
-                .hasMessageContaining("did not answer DescribeCluster in 100 ms");
+                .hasMessageContaining("did not respond to DescribeCluster within 100 ms");
     }
 
     @Test

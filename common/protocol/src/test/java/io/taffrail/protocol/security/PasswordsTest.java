@@ -82,10 +82,10 @@ class PasswordsTest {
     @Test
     void whatNoCredentialCanBeMadeOfIsRefused() {
         assertThatThrownBy(() -> Passwords.credential("PLAIN", "secret"))
-                .hasMessageContaining("PLAIN is not a mechanism")
+                .hasMessageContaining("cannot be stored for mechanism PLAIN")
                 .hasMessageContaining("SCRAM-SHA-512");
         assertThatThrownBy(() -> Passwords.credential(MECHANISM, ""))
-                .hasMessageContaining("the password is empty");
+                .hasMessageContaining("the password must not be empty");
     }
 
     private static AccessImage with(String user, ScramCredential credential) {

@@ -105,7 +105,7 @@ class SignedTokensTest {
     @Test
     void aListenerThatCouldCheckNoTokenIsRefused() {
         assertThatThrownBy(() -> tokens(Map.of()))
-                .hasMessageContaining("listener KAFKA takes tokens")
+                .hasMessageContaining("listener KAFKA accepts tokens")
                 .hasMessageContaining("sasl.oauthbearer.jwks.endpoint.url");
     }
 

@@ -64,7 +64,8 @@ class TlsKeysTest {
 
         assertThatThrownBy(() -> TlsKeys.ofListener("KAFKA", settings()))
                 .hasMessage(
-                        "listener KAFKA cannot use its certificates: the key is not that of the certificate: replace both files");
+                        "listener KAFKA cannot use its certificates: the private key does not match the certificate:"
+                                + " replace both files");
     }
 
     @Test
@@ -88,7 +89,7 @@ class TlsKeysTest {
                 .hasMessageNotContaining("wrong");
 
         assertThatThrownBy(() -> TlsKeys.ofListener("KAFKA", Map.of()))
-                .hasMessageContaining("listener KAFKA is to be encrypted and has no certificate");
+                .hasMessageContaining("listener KAFKA requires TLS but has no certificate");
     }
 
     private Map<String, String> settings() {

@@ -60,12 +60,12 @@ class FurtherListenerTest {
         assertThatThrownBy(() ->
                         FurtherListener.parse(
                                 List.of("A://127.0.0.1:1", "A://127.0.0.1:2"), List.of()))
-                .hasMessageContaining("A is there twice");
+                .hasMessageContaining("A is defined twice");
         assertThatThrownBy(() -> FurtherListener.parse(List.of("KAFKA://127.0.0.1:1"), List.of()))
-                .hasMessageContaining("is called KAFKA");
+                .hasMessageContaining("is named KAFKA");
         assertThatThrownBy(() ->
                         FurtherListener.parse(
                                 List.of("A://127.0.0.1:1"), List.of("B://example.org:1")))
-                .hasMessageContaining("B://example.org:1 is advertised, but nothing listens");
+                .hasMessageContaining("B://example.org:1 is advertised but is not a listener");
     }
 }

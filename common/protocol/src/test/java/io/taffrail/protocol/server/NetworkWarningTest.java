@@ -27,9 +27,9 @@ class NetworkWarningTest {
     void theWarningNamesTheListenerTheDangerAndTheRemedy() {
         assertThat(NetworkWarning.of("KAFKA", "0.0.0.0", 9092, NetworkWarning.OF_KAFKA))
                 .isEqualTo(
-                        "listener KAFKA at 0.0.0.0:9092 is OPEN TO THE NETWORK WITHOUT AUTHENTICATION: every client that"
-                                + " reaches it can read, change and delete every record and every setting of the"
-                                + " cluster. Let it listen on 127.0.0.1, keep others away with a firewall or a"
-                                + " network policy, or have clients sign in (docs/SECURITY.md)");
+                        "listener KAFKA at 0.0.0.0:9092 is OPEN TO THE NETWORK WITHOUT AUTHENTICATION: any client"
+                                + " that reaches it can read, change and delete every record and every setting of the cluster."
+                                + " Bind it to 127.0.0.1, restrict access with a firewall or a network policy, or require"
+                                + " authentication (docs/SECURITY.md)");
     }
 }

@@ -62,7 +62,7 @@ class SecuredNodesTest extends SecuredListener {
         try (var strange = new NodeSecurity(Map.of(), other, Clock.system(), () -> users);
                 NodeClient node = node(strange)) {
             assertThatThrownBy(() -> nameOf(node))
-                    .hasMessageContaining("it has another secret than this node");
+                    .hasMessageContaining("its node secret differs from this node's");
         }
     }
 

@@ -226,12 +226,11 @@ class StartSettingsTest {
                                 + ", line 4: log.retention.hours 168 replaces the 24 of line 3: remove"
                                 + " one of them",
                         file
-                                + ", line 1: num.partitons is not a setting that Taffrail or Kafka"
-                                + " knows, and has no effect: did you mean num.partitions?",
+                                + ", line 1: num.partitons is not a known Taffrail or Kafka setting and has no effect: did you"
+                                + " mean num.partitions?",
                         file
-                                + ", line 2: principal.builder.class has no effect: no class of yours"
-                                + " is loaded: ssl.principal.mapping.rules and"
-                                + " sasl.oauthbearer.sub.claim.name say who a client is");
+                                + ", line 2: principal.builder.class has no effect: custom classes are not loaded:"
+                                + " ssl.principal.mapping.rules and sasl.oauthbearer.sub.claim.name determine the principal");
     }
 
     @Test

@@ -70,7 +70,7 @@ public class GatewayConfiguration {
         cluster.listen(access::follow);
         Build.register(meters, SERVICE, properties.nodeId());
         Gauge.builder("taffrail.metadata.applied.index", cluster, c -> c.image().appliedIndex())
-                .description("Last entry of the metadata log that this part of the node knows")
+                .description("Index of the last metadata log entry applied by this role")
                 .tag("service", SERVICE)
                 .register(meters);
         return cluster;

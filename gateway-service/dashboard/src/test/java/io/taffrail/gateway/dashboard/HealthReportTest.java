@@ -33,8 +33,8 @@ class HealthReportTest {
                     "KAFKA_STORAGE_ERROR",
                     12,
                     50_000,
-                    "the disk of /data is full: free some space, or lower retention; writes go on by"
-                            + " themselves when there is room (no space left to write 0.log)");
+                    "the disk of /data is full: free some space, or reduce retention; writes resume"
+                            + " automatically when space is available (no space left to write 0.log)");
 
     @Test
     void aHealthyClusterHasNoProblem() {

@@ -141,7 +141,7 @@ final class SessionCookies implements SecurityContextRepository {
                                             .getBytes(StandardCharsets.UTF_8)));
             return Base64.getUrlEncoder().withoutPadding().encodeToString(digest.digest());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

@@ -237,7 +237,7 @@ class OperationsTest {
         HttpResponse<String> set =
                 send("PUT", CLUSTER + "/brokers/2/configs/a.b", "{\"value\":\"1\"}");
         assertThat(set.statusCode()).isEqualTo(404);
-        assertThat(set.body()).contains("a.b is not a setting of brokers");
+        assertThat(set.body()).contains("a.b is not a broker setting");
     }
 
     @Test

@@ -154,7 +154,8 @@ final class WireBrokerProbe implements BrokerProbe {
         if (address == null) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.LEADER_NOT_AVAILABLE, partition + " has no leader now"));
+                            Rejection.LEADER_NOT_AVAILABLE,
+                            partition + " currently has no leader"));
         }
         return requests.send(
                         address,
