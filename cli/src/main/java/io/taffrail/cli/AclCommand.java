@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code taffrail acl list|add|remove}: who may do what. */
-@Command(name = "acl", description = "List, add and remove what users may do.")
+@Command(name = "acl", description = "List, add and remove ACLs.")
 final class AclCommand {
 
     /** What an ACL is about; the same for adding and removing. */
@@ -36,7 +36,7 @@ final class AclCommand {
         @Parameters(
                 index = "0",
                 paramLabel = "USER",
-                description = "The user's name; * for all users.")
+                description = "The user name, or * for all users.")
         private String user = "";
 
         @Parameters(
@@ -48,25 +48,30 @@ final class AclCommand {
                                 + " alter_configs, cluster_action, idempotent_write or all.")
         private List<String> operations = new ArrayList<>();
 
-        @Option(names = "--topic", paramLabel = "NAME", description = "A topic; * for all.")
+        @Option(
+                names = "--topic",
+                paramLabel = "NAME",
+                description = "A topic name, or * for all topics.")
         private @Nullable String topic;
 
-        @Option(names = "--group", paramLabel = "NAME", description = "A group; * for all.")
+        @Option(
+                names = "--group",
+                paramLabel = "NAME",
+                description = "A group id, or * for all groups.")
         private @Nullable String group;
 
         @Option(
                 names = "--transactional-id",
                 paramLabel = "ID",
-                description = "A transactional id; * for all.")
+                description = "A transactional id, or * for all.")
         private @Nullable String transactionalId;
 
-        @Option(names = "--cluster", description = "The cluster itself.")
+        @Option(names = "--cluster", description = "The cluster resource.")
         private boolean isOnCluster;
 
         @Option(
                 names = "--prefix",
-                description =
-                        "All topics, groups or transactional ids that begin with the given one.")
+                description = "Treat the topic, group or transactional id as a prefix.")
         private boolean isPrefix;
 
         @Option(
@@ -74,13 +79,17 @@ final class AclCommand {
                 paramLabel = "ADDRESS",
                 defaultValue = "*",
                 description =
-                        "Only from that address or range, such as 10.0.0.0/8 (default: from anywhere).")
+                        "Only clients from this IP address or range, such as"
+                                + " 10.0.0.0/8 (default: any host).")
         private String host = "*";
 
-        @Option(names = "--dry-run", description = "Only show which ACLs it concerns.")
+        @Option(names = "--dry-run", description = "Show the affected ACLs without changing them.")
         private boolean dryRun;
 
-        @Option(names = "--deny", description = "Deny instead of allow; a denial wins.")
+        @Option(
+                names = "--deny",
+                description =
+                        "Deny the operations instead of allowing them. Deny takes precedence over allow.")
         private boolean isDenied;
 
         List<AclBinding> bindings() {
@@ -104,7 +113,8 @@ final class AclCommand {
             }
             if (resources.isEmpty()) {
                 throw new CommandFailure(
-                        "say what it is about: --topic, --group, --transactional-id or --cluster");
+                        "Specify a resource with --topic, --group, --transactional-id"
+                                + " or --cluster.");
             }
             var bindings = new ArrayList<AclBinding>();
             for (ResourcePattern resource : resources) {
@@ -128,7 +138,7 @@ final class AclCommand {
             AclOperation operation = AclOperation.fromString(word.toUpperCase(Locale.ROOT));
             if (operation.isUnknown() || operation == AclOperation.ANY) {
                 throw new CommandFailure(
-                        "'%s' is not an operation: see `taffrail acl add --help`".formatted(word));
+                        "Unknown operation '%s'. See `taffrail acl add --help`.".formatted(word));
             }
             return operation;
         }
@@ -138,7 +148,10 @@ final class AclCommand {
     int list(
             @Mixin Cluster on,
             @Mixin Output as,
-            @Option(names = "--user", paramLabel = "NAME", description = "Only those of one user.")
+            @Option(
+                            names = "--user",
+                            paramLabel = "NAME",
+                            description = "Only the ACLs of this user.")
                     @Nullable String user)
             throws ExecutionException, InterruptedException {
         try (Admin admin = on.admin()) {
@@ -159,8 +172,9 @@ final class AclCommand {
     @Command(
             name = "add",
             description = {
-                "Let a user do something, or deny it.",
-                "To read as a member of a group, a user needs read on both the topic and the group."
+                "Add ACLs that allow or deny operations for a user.",
+                "To consume in a group, a user needs read permission on both the topic"
+                        + " and the group."
             },
             mixinStandardHelpOptions = true)
     int add(@Mixin Cluster on, @Mixin Output as, @Mixin About about)
@@ -177,7 +191,7 @@ final class AclCommand {
 
     @Command(
             name = "remove",
-            description = "Remove ACLs, named as they were added.",
+            description = "Remove ACLs. Use the same arguments as for `acl add`.",
             mixinStandardHelpOptions = true)
     int remove(@Mixin Cluster on, @Mixin Output as, @Mixin About about)
             throws ExecutionException, InterruptedException {
@@ -188,7 +202,8 @@ final class AclCommand {
                     about.dryRun ? found(admin, filters) : admin.deleteAcls(filters).all().get();
             if (removed.isEmpty()) {
                 throw new CommandFailure(
-                        "there is no such ACL: `taffrail acl list` shows them, and each part has to be the same");
+                        "No ACL matches these arguments exactly. List the ACLs with"
+                                + " `taffrail acl list`.");
             }
             print(as, removed);
         }

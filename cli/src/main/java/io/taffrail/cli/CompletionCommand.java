@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "completion",
         description =
-                "Print a script that completes commands and options, for bash and zsh: source"
+                "Print a completion script for bash and zsh. Enable it with: source"
                         + " <(taffrail completion)",
         mixinStandardHelpOptions = true)
 final class CompletionCommand implements Callable<Integer> {

@@ -50,13 +50,13 @@ final class ConsumeCommand implements Callable<Integer> {
 
     @Option(
             names = {"-p", "--partition"},
-            description = "Only this partition.")
+            description = "Read only this partition.")
     private @Nullable Integer partition;
 
     @Option(
             names = {"-o", "--offset"},
             paramLabel = "start|end|N|+N|-N|@TIME",
-            description = "Where to begin (default: end, or start with --search or --to).")
+            description = "The start position (default: end, or start with --search or --to).")
     private @Nullable String offset;
 
     @Option(
@@ -69,33 +69,37 @@ final class ConsumeCommand implements Callable<Integer> {
             names = "--search",
             paramLabel = "EXPRESSION",
             description =
-                    "Search the topic up to its present end, on a gateway: a text, key=K,"
-                            + " key_prefix=P, header.NAME=V, or /json/pointer with =, !=, <, <=, >"
-                            + " or >= and a value. Repeat it for records that match all.")
+                    "Search the topic up to its current end on a gateway. The"
+                            + " expression is a text, key=K, key_prefix=P, header.NAME=V, or a"
+                            + " /json/pointer with =, !=, <, <=, > or >= and a value. If"
+                            + " repeated, records must match all expressions.")
     private List<String> searched = List.of();
 
     @Option(
             names = {"-g", "--group"},
             description =
-                    "Read as a member of this group, from its committed offsets, and commit. --offset"
-                            + " (start or end) applies to partitions without a committed offset.")
+                    "Consume as a member of this group, starting at its committed"
+                            + " offsets and committing progress. --offset (start or end) applies"
+                            + " to partitions without a committed offset.")
     private @Nullable String group;
 
     @Option(
             names = {"-n", "--count"},
-            description = "Stop after so many records.")
+            description = "Exit after this many records.")
     private long count = Long.MAX_VALUE;
 
     @Option(
             names = {"-e", "--exit"},
-            description = "Stop at the end of the log as it is now.")
+            description = "Exit at the current end of the log.")
     private boolean exitAtEnd;
 
     @Option(
             names = {"-f", "--print"},
             paramLabel = "FORMAT",
             defaultValue = "%v\\n",
-            description = "As in '%%t[%%p]@%%o %%k %%v\\n' (default: the value and a line's end).")
+            description =
+                    "The output pattern, such as '%%t[%%p]@%%o %%k %%v\\n' (default: the value"
+                            + " and a newline).")
     private String pattern = "%v\\n";
 
     @Option(
@@ -103,15 +107,15 @@ final class ConsumeCommand implements Callable<Integer> {
             paramLabel = "committed|uncommitted",
             defaultValue = "committed",
             description =
-                    "Whether to leave out the records of open and aborted transactions (default:"
-                            + " committed, which does).")
+                    "The isolation level. committed skips the records of open and"
+                            + " aborted transactions (default: committed).")
     private String isolation = "committed";
 
     @Option(
             names = "--stored",
             description =
-                    "Print records that have a schema as they are stored (default: as JSON, by the"
-                            + " schemas of the gateway).")
+                    "Print the stored bytes of records that have a schema (default:"
+                            + " decode them to JSON with the registry's schemas).")
     private boolean isAsStored;
 
     private @Nullable ShownRecords shown;
@@ -124,8 +128,7 @@ final class ConsumeCommand implements Callable<Integer> {
         var format = new RecordFormat(pattern);
         StartOffset start = StartOffset.parse(offset());
         if (group != null && (to != null || !searched.isEmpty())) {
-            throw new CommandFailure(
-                    "a member of a group reads without an end: leave out --group, or --search and --to");
+            throw new CommandFailure("--group cannot be combined with --search or --to.");
         }
         if (!searched.isEmpty()) {
             search(start, format);
@@ -256,16 +259,15 @@ final class ConsumeCommand implements Callable<Integer> {
             case "committed", "uncommitted" -> "read_" + isolation;
             default ->
                     throw new CommandFailure(
-                            "--isolation "
-                                    + isolation
-                                    + " is not known: use committed or uncommitted");
+                            "Unknown --isolation " + isolation + ". Use committed or uncommitted.");
         };
     }
 
     private String resetOfGroup() {
         if (partition != null) {
             throw new CommandFailure(
-                    "the group decides which member reads which partition: leave out --partition or --group");
+                    "--partition cannot be combined with --group, because the group"
+                            + " assigns the partitions.");
         }
         return switch (StartOffset.parse(offset()).kind()) {
             case START -> "earliest";
@@ -274,8 +276,8 @@ final class ConsumeCommand implements Callable<Integer> {
                     throw new CommandFailure(
                             "--offset "
                                     + offset()
-                                    + " cannot be where a group begins: use start or end, or move"
-                                    + " the group with `taffrail group reset`");
+                                    + " cannot be combined with --group. Use start or end, or"
+                                    + " set the group's offsets with `taffrail group reset`.");
         };
     }
 
@@ -298,12 +300,13 @@ final class ConsumeCommand implements Callable<Integer> {
         var only = new TopicPartition(topic, partition);
         if (!all.contains(only)) {
             throw new CommandFailure(
-                    "topic '"
+                    "Topic "
                             + topic
-                            + "' has no partition "
+                            + " has no partition "
                             + partition
-                            + ": it has 0 to "
-                            + (all.size() - 1));
+                            + ". Use a partition from 0 to "
+                            + (all.size() - 1)
+                            + ".");
         }
         return Set.of(only);
     }

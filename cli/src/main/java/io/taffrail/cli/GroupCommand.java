@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         subcommands = GroupResetCommand.class)
 final class GroupCommand {
 
-    @Command(name = "list", description = "List groups.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List consumer groups.", mixinStandardHelpOptions = true)
     int list(@Mixin Cluster on, @Mixin Output as) throws ExecutionException, InterruptedException {
         try (Admin admin = on.admin()) {
             var groups = new TreeMap<String, GroupListing>();
@@ -165,24 +165,26 @@ final class GroupCommand {
         int members = group(admin, name).members().size();
         if (members > 0) {
             throw new CommandFailure(
-                    "group '"
+                    "Group "
                             + name
-                            + "' is in use: stop its "
+                            + " is active. Stop its "
                             + members
                             + (members == 1 ? " consumer" : " consumers")
-                            + ", then try again");
+                            + " and retry.");
         }
     }
 
     @Command(
             name = "delete",
-            description = "Delete groups without members, and their committed offsets.",
+            description = "Delete inactive groups and their committed offsets.",
             mixinStandardHelpOptions = true)
     int delete(
             @Mixin Cluster on,
             @Mixin Output as,
             @Parameters(paramLabel = "GROUP", arity = "1..*") List<String> groups,
-            @Option(names = "--dry-run", description = "Only show what would be deleted.")
+            @Option(
+                            names = "--dry-run",
+                            description = "Show what would be deleted without deleting it.")
                     boolean dryRun)
             throws ExecutionException, InterruptedException {
         try (Admin admin = on.admin()) {

@@ -72,8 +72,8 @@ final class GroupReset {
                 meant(target, ofTopics, chosen, committed.keySet(), likeGroup.keySet());
         if (partitions.isEmpty()) {
             throw new CommandFailure(
-                    "there is no partition to reset: nothing is committed, so name a topic with"
-                            + " --topic");
+                    "There is no partition to reset: the group has no committed"
+                            + " offsets. Specify a topic with --topic.");
         }
         Map<TopicPartition, Long> starts =
                 GroupLag.offsets(admin, partitions, OffsetSpec.earliest());
@@ -156,16 +156,19 @@ final class GroupReset {
     private static String objection(ResetTarget target, List<TopicPartition> partitions) {
         return switch (target) {
             case ResetTarget.Shift shift ->
-                    "the group has no committed offset in %s to shift by %+d: choose other topics, or another position"
+                    ("The group has no committed offset in %s to shift by %+d. Select"
+                                    + " other partitions or another position.")
                             .formatted(partitions, shift.by());
             case ResetTarget.LikeGroup other ->
-                    "group '"
+                    "Group "
                             + other.group()
-                            + "' has committed nothing in "
+                            + " has no committed offset in "
                             + partitions
-                            + ": choose other topics";
+                            + ". Select other partitions.";
             default ->
-                    "no offset is given for " + partitions + ": give one, or choose other topics";
+                    "The position has no offset for "
+                            + partitions
+                            + ". Add one, or select other partitions.";
         };
     }
 

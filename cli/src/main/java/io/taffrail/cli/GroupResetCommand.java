@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
 /** {@code taffrail group reset GROUP --to …}: shows before and after, and does it when told to. */
 @Command(
         name = "reset",
-        description = "Reset the offsets of a group. Without --execute it only shows the changes.",
+        description =
+                "Reset a group's committed offsets. Without --execute, only shows the changes.",
         mixinStandardHelpOptions = true)
 final class GroupResetCommand implements Callable<Integer> {
 
@@ -39,32 +40,31 @@ final class GroupResetCommand implements Callable<Integer> {
             required = true,
             paramLabel = "earliest|latest|N|+N|-N|@TIME|10m|group:NAME|TOKEN",
             description =
-                    "The new position: an offset, a number of records forward or back, a time (ISO"
-                            + " 8601 or ms since 1970), a duration before now, the offsets of another group,"
-                            + " or a resume token such as orders:0=42.")
+                    "The new position: an offset, a shift forward or backward, a time"
+                            + " (ISO 8601 or epoch milliseconds), a duration before now, another"
+                            + " group's offsets, or a resume token such as orders:0=42.")
     private String to = "";
 
     @Option(
             names = {"-t", "--topic"},
             paramLabel = "TOPIC[:P,..]",
             description =
-                    "Only this topic, or these partitions of it (default: all that the group has"
-                            + " committed).")
+                    "Only this topic, or these partitions of it (default: all"
+                            + " partitions with a committed offset).")
     private List<String> topics = new ArrayList<>();
 
-    @Option(names = "--execute", description = "Make the changes.")
+    @Option(names = "--execute", description = "Apply the changes.")
     private boolean execute;
 
     @Option(
             names = "--dry-run",
-            description = "Only show what would change, which is what happens without --execute.")
+            description = "Show the changes without applying them. This is the default.")
     private boolean dryRun;
 
     @Override
     public Integer call() throws ExecutionException, InterruptedException {
         if (execute && dryRun) {
-            throw new CommandFailure(
-                    "--execute and --dry-run exclude each other: leave out one of them");
+            throw new CommandFailure("--execute and --dry-run are mutually exclusive.");
         }
         ResetTarget target = ResetTarget.parse(to, Clock.systemUTC().millis());
         try (Admin admin = on.admin()) {
@@ -104,12 +104,13 @@ final class GroupResetCommand implements Callable<Integer> {
         boolean isNumber = number.matches("\\d{1,9}");
         if (!isNumber || !all.contains(Integer.parseInt(number))) {
             throw new CommandFailure(
-                    "topic '"
+                    "Topic "
                             + topic
-                            + "' has no partition "
+                            + " has no partition "
                             + number
-                            + ": it has 0 to "
-                            + (all.size() - 1));
+                            + ". Use a partition from 0 to "
+                            + (all.size() - 1)
+                            + ".");
         }
         return Integer.parseInt(number);
     }
@@ -136,7 +137,7 @@ final class GroupResetCommand implements Callable<Integer> {
                 List.of("TOPIC", "PARTITION", "BEFORE", "AFTER", "START", "END", "LAG", "NOTE"),
                 rows);
         if (!execute) {
-            System.out.println("nothing was changed: add --execute to make the changes");
+            System.out.println("nothing was changed: add --execute to apply the changes");
         }
     }
 
@@ -149,7 +150,7 @@ final class GroupResetCommand implements Callable<Integer> {
                 Long.toString(move.startOffset()),
                 Long.toString(move.endOffset()),
                 move.lagBefore() + " → " + move.lagAfter(),
-                move.isClamped() ? move.wanted() + " is not in the log" : "");
+                move.isClamped() ? move.wanted() + " is outside the log" : "");
     }
 
     private static Map<String, @Nullable Object> json(

@@ -33,7 +33,8 @@ final class Interruption implements AutoCloseable {
         try {
             boolean isClean = cleanedUp.await(CLEANUP_MS_MAX, TimeUnit.MILLISECONDS);
             if (!isClean) {
-                System.err.println("taffrail: did not finish within 5 s of the interruption");
+                System.err.println(
+                        "taffrail: The command did not shut down within 5 s of the interrupt.");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

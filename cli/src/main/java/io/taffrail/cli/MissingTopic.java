@@ -18,10 +18,10 @@ final class MissingTopic {
 
     static CommandFailure failure(String topic) {
         return new CommandFailure(
-                "topic '"
+                "Topic "
                         + topic
-                        + "' does not exist: `taffrail topic list` shows those that do, `taffrail"
-                        + " topic create` makes one");
+                        + " does not exist. List the topics with `taffrail topic list`, or"
+                        + " create it with `taffrail topic create`.");
     }
 
     /**

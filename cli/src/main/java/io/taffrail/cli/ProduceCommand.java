@@ -41,9 +41,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "produce",
         description = {
-            "Append records: the arguments, or each line of standard input.",
-            "@FILE is the file's bytes as one record, @- those of standard input; @@ begins a text"
-                    + " with an @."
+            "Produce one record for each argument, or for each line of standard input.",
+            "@FILE sends a file as one record, and @- sends all of standard input as"
+                    + " one record. Use @@ for a value that starts with @."
         },
         mixinStandardHelpOptions = true)
 final class ProduceCommand implements Callable<Integer> {
@@ -66,44 +66,43 @@ final class ProduceCommand implements Callable<Integer> {
     @Option(
             names = {"-K", "--key-separator"},
             paramLabel = "TEXT",
-            description = "Each line is a key and a value with this between them.")
+            description = "Split each line into a key and a value at this separator.")
     private @Nullable String keySeparator;
 
     @Option(
             names = {"-p", "--partition"},
-            description = "Where to append (default: by key).")
+            description = "The target partition (default: chosen by key).")
     private @Nullable Integer partition;
 
     @Option(
             names = {"-H", "--header"},
             paramLabel = "NAME=VALUE",
-            description = "A header of every record; may be repeated.")
+            description = "A header to add to every record. Repeatable.")
     private Map<String, String> headers = Map.of();
 
     @Option(
             names = {"-z", "--compression"},
             paramLabel = "none|gzip|snappy|lz4|zstd",
             defaultValue = "none",
-            description = "How to compress batches (default: ${DEFAULT-VALUE}).")
+            description = "The compression codec (default: ${DEFAULT-VALUE}).")
     private String compression = "none";
 
     @Option(
             names = "--acks",
             paramLabel = "all|1|0",
             defaultValue = "all",
-            description = "Whose acknowledgement to wait for (default: ${DEFAULT-VALUE}).")
+            description = "The producer's acks setting (default: ${DEFAULT-VALUE}).")
     private String acks = "all";
 
     @Option(
             names = "--stored",
             description =
-                    "Append the bytes as they are, also to a topic that has a schema (default: as"
-                            + " its newest schema says, which a gateway knows).")
+                    "Send the bytes unchanged, even if the topic has a schema"
+                            + " (default: serialize with the topic's latest schema from the"
+                            + " registry).")
     private boolean isAsStored;
 
-    @Option(
-            names = "--dry-run",
-            description = "Only read the records, and show what would be appended.")
+    @Option(names = "--dry-run", description = "Validate the records without producing them.")
     private boolean dryRun;
 
     private TopicRecords records = TopicRecords.PLAIN;
@@ -140,7 +139,7 @@ final class ProduceCommand implements Callable<Integer> {
 
     private String appendedBefore() {
         long records = acknowledged.get();
-        return records == 0 ? "" : " (of what stands before it, " + records + " were appended)";
+        return records == 0 ? "" : " (" + records + " earlier records were appended)";
     }
 
     /**
@@ -168,12 +167,13 @@ final class ProduceCommand implements Callable<Integer> {
             int partitions = MissingTopic.describe(admin, topic).partitions().size();
             if (partition != null && (partition < 0 || partition >= partitions)) {
                 throw new CommandFailure(
-                        "topic '"
+                        "Topic "
                                 + topic
-                                + "' has no partition "
+                                + " has no partition "
                                 + partition
-                                + ": it has 0 to "
-                                + (partitions - 1));
+                                + ". Use a partition from 0 to "
+                                + (partitions - 1)
+                                + ".");
             }
         }
         var count = new AtomicLong();
@@ -193,11 +193,11 @@ final class ProduceCommand implements Callable<Integer> {
         }
         for (String value : values) {
             if (value.startsWith("@@")) {
-                read(bytes(value.substring(1)), "the text", sink);
+                read(bytes(value.substring(1)), "the argument", sink);
             } else if (value.startsWith("@") && value.length() > 1) {
                 accept(utf8(key), contents(value.substring(1)), value.substring(1), sink);
             } else {
-                read(bytes(value), "the text", sink);
+                read(bytes(value), "the argument", sink);
             }
         }
     }
@@ -210,12 +210,13 @@ final class ProduceCommand implements Callable<Integer> {
             return Files.readAllBytes(Path.of(file));
         } catch (NoSuchFileException e) {
             throw new CommandFailure(
-                    "there is no file "
+                    "File "
                             + file
-                            + " to send: for the text @"
+                            + " does not exist. To send the text @"
                             + file
-                            + " write @@"
-                            + file);
+                            + ", use @@"
+                            + file
+                            + ".");
         }
     }
 
@@ -273,7 +274,12 @@ final class ProduceCommand implements Callable<Integer> {
         int at = line.indexOf(keySeparator);
         if (at < 0) {
             throw new CommandFailure(
-                    place + " ('" + line + "') has no '" + keySeparator + "' after its key");
+                    place
+                            + " ('"
+                            + line
+                            + "') does not contain the key separator '"
+                            + keySeparator
+                            + "'.");
         }
         accept(
                 bytes(line.substring(0, at)),

@@ -78,7 +78,9 @@ final class RecordFormat {
             case '%' -> bytes("%");
             default ->
                     throw new CommandFailure(
-                            "'%" + name + "' is not a field: use %t %p %o %T %k %v %h %K %S or %%");
+                            "Unknown format field '%"
+                                    + name
+                                    + "'. Use %t %p %o %T %k %v %h %K %S or %%.");
         };
     }
 

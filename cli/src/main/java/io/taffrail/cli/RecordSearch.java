@@ -71,7 +71,7 @@ final class RecordSearch {
                 attempt = run.position.equals(before) ? attempt : 1;
                 if (!run.isDone && attempt == ATTEMPTS_MAX) {
                     throw new CommandFailure(
-                            "the search stopped at " + run.position + ": " + run.failure);
+                            "The search stopped at " + run.position + ": " + run.failure);
                 }
             }
         }

@@ -41,8 +41,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "sql",
         description =
-                "Ask about the records of topics in SQL. A topic is a table, and the members of its"
-                        + " JSON are columns.",
+                "Query topics with SQL. Each topic is a table, and the fields of its"
+                        + " JSON values are columns.",
         mixinStandardHelpOptions = true)
 final class SqlCommand implements Callable<Integer> {
 
@@ -58,29 +58,30 @@ final class SqlCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "STATEMENT",
             description =
-                    "Such as 'SELECT customer, sum(total) FROM orders GROUP BY 1', or - for standard"
-                            + " input.")
+                    "A query such as 'SELECT customer, sum(total) FROM orders GROUP BY"
+                            + " 1', or - for standard input.")
     private String statement = "";
 
     @Option(
             names = "--format",
             paramLabel = "table|json|csv",
             defaultValue = "table",
-            description = "How to print: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+            description =
+                    "The output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private Format format = Format.table;
 
     @Option(
             names = "--from",
             paramLabel = "start|N|+N|-N|@TIME",
             defaultValue = "start",
-            description = "Read each topic from here on (default: start).")
+            description = "The start position in each topic (default: start).")
     private String from = "start";
 
     @Option(
             names = "--to",
             paramLabel = "end|N|+N|-N|@TIME",
             defaultValue = "end",
-            description = "Read up to here (default: the present end).")
+            description = "The end position in each topic (default: the current end).")
     private String to = "end";
 
     @Option(
@@ -88,23 +89,24 @@ final class SqlCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "10000000",
             description =
-                    "Of a topic with more records read only the newest N, or with 0 all (default:"
-                            + " ${DEFAULT-VALUE}).")
+                    "Read at most the newest N records of each topic; 0 means no limit"
+                            + " (default: ${DEFAULT-VALUE}).")
     private long recordsMax;
 
     @Option(
             names = "--memory",
             paramLabel = "SIZE",
             description =
-                    "How much memory the command may take, such as 2g (default: a quarter of this"
-                            + " machine's). What does not fit goes to a temporary file.")
+                    "The memory limit, such as 2g (default: a quarter of this"
+                            + " machine's memory). Larger intermediate results spill to"
+                            + " temporary files.")
     private @Nullable String memory;
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "0",
-            description = "Give up after so many seconds (default: never).")
+            description = "Cancel the query after this many seconds (default: no timeout).")
     private long timeoutSeconds;
 
     private volatile @Nullable Runnable cancel;
@@ -115,7 +117,7 @@ final class SqlCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         if (recordsMax < 0 || timeoutSeconds < 0) {
             throw new CommandFailure(
-                    "--max-records and --timeout cannot be negative: 0 stands for no limit");
+                    "--max-records and --timeout must not be negative. Use 0 for no limit.");
         }
         long heapBytes = Runtime.getRuntime().maxMemory();
         long memoryBytes =
@@ -215,7 +217,8 @@ final class SqlCommand implements Callable<Integer> {
     private void requireTime() {
         if (isTimedOut) {
             throw new CommandFailure(
-                    "there is no answer after %d s: give it more time with --timeout, or less to read with --from or a condition on timestamp"
+                    ("The query timed out after %d s. Increase --timeout, or read fewer"
+                                    + " records with --from or a condition on timestamp.")
                             .formatted(timeoutSeconds));
         }
     }
@@ -223,7 +226,7 @@ final class SqlCommand implements Callable<Integer> {
     /** The engine suggests its own settings, which cannot be changed here. */
     private static String explained(String message) {
         return message.startsWith(SqlFailure.OUT_OF_MEMORY)
-                ? message.lines().findFirst().orElse("") + ": give the command more with --memory"
+                ? message.lines().findFirst().orElse("") + " (Increase the limit with --memory.)"
                 : message;
     }
 

@@ -37,7 +37,7 @@ record StartOffset(Kind kind, long number) {
             };
         } catch (NumberFormatException | DateTimeParseException | IndexOutOfBoundsException e) {
             throw new CommandFailure(
-                    "'" + text + "' is not an offset: use start, end, N, +N, -N or @TIME");
+                    "'" + text + "' is not an offset. Use start, end, N, +N, -N or @TIME.");
         }
     }
 

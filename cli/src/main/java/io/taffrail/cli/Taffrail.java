@@ -28,12 +28,12 @@ import picocli.CommandLine.Option;
 /** The root of the commands; it only says which there are. */
 @Command(
         name = "taffrail",
-        description = "A distributed commit log that anyone can POST to.",
+        description = "A Kafka-compatible distributed commit log with an HTTP API.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
-            "To run a node: `taffrail up` (everything in one process), or `taffrail controller`,"
-                    + " `broker` and `gateway` by themselves."
+            "To run a node, use `taffrail up` (all roles in one process), or `taffrail"
+                    + " controller`, `taffrail broker` or `taffrail gateway` for a single role."
         },
         subcommands = {
             TopicCommand.class,
@@ -64,9 +64,10 @@ public final class Taffrail {
             names = SignIn.OPTION,
             paramLabel = "FILE",
             description =
-                    "Settings of a Kafka client, with which the command signs in; it stands before the"
-                            + " command (default: $TAFFRAIL_CONFIG, or"
-                            + " data/clients/client.properties where it is there).")
+                    "A Kafka client properties file with authentication and TLS"
+                            + " settings. Place this option before the command (default:"
+                            + " $TAFFRAIL_CONFIG, or data/clients/client.properties if it"
+                            + " exists).")
     private @Nullable Path signIn;
 
     public static void main(String[] arguments) {
@@ -116,10 +117,10 @@ public final class Taffrail {
             return name;
         }
         if (innermost instanceof TimeoutException) {
-            return message + ": `taffrail doctor` finds out why";
+            return message + " (Run `taffrail doctor` to diagnose the connection.)";
         }
         if (innermost instanceof FileSystemException failed) {
-            return "cannot use " + failed.getFile() + ": " + reason(failed);
+            return "Cannot access " + failed.getFile() + ": " + reason(failed);
         }
         boolean isExpected =
                 innermost instanceof KafkaException || innermost instanceof CommandFailure;
@@ -130,8 +131,8 @@ public final class Taffrail {
         String reason = failed.getReason();
         return switch (failed) {
             case AccessDeniedException _ ->
-                    "the user " + System.getProperty("user.name") + " may not access it";
-            case NoSuchFileException _ -> "it is not there, and cannot be made";
+                    "permission denied for user " + System.getProperty("user.name");
+            case NoSuchFileException _ -> "no such file or directory";
             default -> reason == null ? failed.getClass().getSimpleName() : reason;
         };
     }

@@ -107,9 +107,9 @@ final class TextLines {
         for (int i = 0; !hasNewline && i < text.length; i++) {
             if (text[i] == '\r') {
                 throw new CommandFailure(
-                        "the lines end with a carriage return and no newline, as on old Macs:"
-                                + " convert them with `tr '\\r' '\\n'`, or send the whole as one"
-                                + " record with @FILE");
+                        "The lines end with a carriage return but no newline. Convert"
+                                + " them with `tr '\\r' '\\n'`, or send the whole file as one"
+                                + " record with @FILE.");
             }
         }
         return text;
@@ -151,12 +151,12 @@ final class TextLines {
                     : text.toString().getBytes(StandardCharsets.UTF_8);
         } catch (CharacterCodingException e) {
             throw new CommandFailure(
-                    "line "
+                    "Line "
                             + number
-                            + " is not "
+                            + " is not valid "
                             + charset
-                            + ": convert the text, as with `iconv -f latin1 -t utf-8`, or send bytes"
-                            + " as one record with @FILE");
+                            + ". Convert the text, for example with `iconv -f latin1 -t utf-8`,"
+                            + " or send binary data as one record with @FILE.");
         }
     }
 }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 /** {@code taffrail topic alter TOPIC}: more partitions, other settings; shows before and after. */
 @Command(
         name = "alter",
-        description = "Change a topic's settings, or give it more partitions.",
+        description = "Change a topic's settings or add partitions.",
         mixinStandardHelpOptions = true)
 final class TopicAlterCommand implements Callable<Integer> {
 
@@ -39,22 +39,24 @@ final class TopicAlterCommand implements Callable<Integer> {
 
     @Option(
             names = {"-p", "--partitions"},
-            description = "How many partitions in all; never fewer than it has.")
+            description = "The new total partition count. It can only increase.")
     private @Nullable Integer partitions;
 
     @Option(
             names = {"-c", "--config"},
             paramLabel = "NAME=VALUE",
-            description = "A setting of the topic; may be repeated.")
+            description = "A topic setting. Repeatable.")
     private Map<String, String> configs = new LinkedHashMap<>();
 
     @Option(
             names = "--unset",
             paramLabel = "NAME",
-            description = "Reset a setting to its default; may be repeated.")
+            description = "Reset a setting to its default. Repeatable.")
     private List<String> unset = new ArrayList<>();
 
-    @Option(names = "--dry-run", description = "Only check it, and show what would change.")
+    @Option(
+            names = "--dry-run",
+            description = "Validate and show the changes without applying them.")
     private boolean dryRun;
 
     /**
@@ -66,7 +68,8 @@ final class TopicAlterCommand implements Callable<Integer> {
     public Integer call() throws ExecutionException, InterruptedException {
         if (partitions == null && configs.isEmpty() && unset.isEmpty()) {
             throw new CommandFailure(
-                    "nothing to change: give --partitions N, --config NAME=VALUE or --unset NAME");
+                    "Nothing to change. Specify --partitions N, --config NAME=VALUE or"
+                            + " --unset NAME.");
         }
         try (Admin admin = on.admin()) {
             List<Change> changes = changes(admin);
@@ -144,7 +147,7 @@ final class TopicAlterCommand implements Callable<Integer> {
                                 List.of(
                                         change.setting(),
                                         change.before(),
-                                        Objects.requireNonNullElse(change.after(), "the default")))
+                                        Objects.requireNonNullElse(change.after(), "(default)")))
                         .toList());
         System.out.println((dryRun ? "would alter " : "altered ") + topic);
     }

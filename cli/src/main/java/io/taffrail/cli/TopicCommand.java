@@ -36,18 +36,21 @@ final class TopicCommand {
             @Parameters(paramLabel = "TOPIC", arity = "1..*") List<String> topics,
             @Option(
                             names = {"-p", "--partitions"},
-                            description = "How many partitions (default: the cluster's).")
+                            description = "The partition count (default: the cluster's default).")
                     Optional<Integer> partitions,
             @Option(
                             names = {"-r", "--replicas"},
-                            description = "How many replicas of each (default: the cluster's).")
+                            description =
+                                    "The replication factor (default: the cluster's default).")
                     Optional<Short> replicas,
             @Option(
                             names = {"-c", "--config"},
                             paramLabel = "NAME=VALUE",
-                            description = "A setting of the topic; may be repeated.")
+                            description = "A topic setting. Repeatable.")
                     Map<String, String> configs,
-            @Option(names = "--dry-run", description = "Only check whether it could be done.")
+            @Option(
+                            names = "--dry-run",
+                            description = "Validate the request without creating the topics.")
                     boolean dryRun)
             throws ExecutionException, InterruptedException {
         try (Admin admin = on.admin()) {
@@ -75,7 +78,7 @@ final class TopicCommand {
     int list(
             @Mixin Cluster on,
             @Mixin Output as,
-            @Option(names = "--internal", description = "Also those of the cluster itself.")
+            @Option(names = "--internal", description = "Include internal topics.")
                     boolean internal)
             throws ExecutionException, InterruptedException {
         try (Admin admin = on.admin()) {
@@ -99,7 +102,9 @@ final class TopicCommand {
             @Mixin Cluster on,
             @Mixin Output as,
             @Parameters(paramLabel = "TOPIC", arity = "1..*") List<String> topics,
-            @Option(names = "--dry-run", description = "Only show what would be deleted.")
+            @Option(
+                            names = "--dry-run",
+                            description = "Show what would be deleted without deleting it.")
                     boolean dryRun)
             throws ExecutionException, InterruptedException {
         try (Admin admin = on.admin()) {

@@ -33,7 +33,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Command(
         name = "describe",
-        description = "Show partitions, offsets and settings of a topic.",
+        description = "Show a topic's partitions, offsets and settings.",
         mixinStandardHelpOptions = true)
 final class TopicDescribeCommand implements Callable<Integer> {
 
@@ -74,7 +74,9 @@ final class TopicDescribeCommand implements Callable<Integer> {
                 try {
                     compaction = compaction();
                 } catch (CommandFailure e) {
-                    silence = Objects.requireNonNullElse(e.getMessage(), "the gateway is silent");
+                    silence =
+                            Objects.requireNonNullElse(
+                                    e.getMessage(), "The gateway did not respond.");
                 }
             }
             described = new Described(topic, starts, ends, own(config), compaction, silence);
@@ -169,7 +171,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
         head.put("id", topic.topicId());
         head.put("settings", described.settings().isEmpty() ? "defaults" : described.settings());
         if (!described.silence().isEmpty()) {
-            head.put("compaction", "not known, since " + described.silence());
+            head.put("compaction", "unknown. " + described.silence());
         }
         Output.lines(System.out, head);
         boolean isCompacted = !described.compaction().isEmpty();

@@ -28,15 +28,18 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description =
-                "Print topics as a file for `topic import`: partitions, replicas, settings; no"
-                        + " records.",
+                "Print topic definitions for `topic import`: partition counts,"
+                        + " replication factors and settings, but no records.",
         mixinStandardHelpOptions = true)
 final class TopicExportCommand implements Callable<Integer> {
 
     @Mixin private Cluster on = new Cluster();
     @Mixin private Output as = new Output();
 
-    @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "Only these (default: all).")
+    @Parameters(
+            paramLabel = "TOPIC",
+            arity = "0..*",
+            description = "The topics to export (default: all).")
     private List<String> topics = new ArrayList<>();
 
     @Override

@@ -25,8 +25,8 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "import",
         description =
-                "Create topics, add partitions and change settings, as a file of `topic export`"
-                        + " says. Deletes nothing.",
+                "Create topics, add partitions and change settings to match a file"
+                        + " from `topic export`. Never deletes a topic.",
         mixinStandardHelpOptions = true)
 final class TopicImportCommand implements Callable<Integer> {
 
@@ -35,10 +35,12 @@ final class TopicImportCommand implements Callable<Integer> {
     @Mixin private GatewayClient gateway = new GatewayClient();
     @Mixin private Output as = new Output();
 
-    @Parameters(paramLabel = "FILE", description = "The file, or - for standard input.")
+    @Parameters(paramLabel = "FILE", description = "The file to import, or - for standard input.")
     private String file = "";
 
-    @Option(names = "--dry-run", description = "Only check it, and show what would change.")
+    @Option(
+            names = "--dry-run",
+            description = "Validate the file and show the changes without applying them.")
     private boolean dryRun;
 
     @Override
@@ -57,10 +59,10 @@ final class TopicImportCommand implements Callable<Integer> {
         for (JsonNode topic : done.path("data")) {
             if (topic.path("may_delete_records").asBoolean(false)) {
                 System.out.println(
-                        "%s keeps less than before: older records %s deleted"
+                        "the retention of %s is reduced: older records %s deleted"
                                 .formatted(
                                         topic.path("topic_name").asString(""),
-                                        dryRun ? "would be" : "are"));
+                                        dryRun ? "would be" : "will be"));
             }
         }
         System.out.println(summary(done));
@@ -74,17 +76,17 @@ final class TopicImportCommand implements Callable<Integer> {
         Path path = Path.of(file);
         if (!Files.isRegularFile(path)) {
             throw new CommandFailure(
-                    "there is no file "
+                    "File "
                             + file
-                            + " to import: `taffrail topic export > topics.json` writes one");
+                            + " does not exist. Create one with `taffrail topic export > topics.json`.");
         }
         return Files.readAllBytes(path);
     }
 
     private String summary(JsonNode done) {
         return (dryRun
-                        ? "topics: %d to create, %d to change, %d as in the file"
-                        : "topics: %d created, %d changed, %d as in the file")
+                        ? "topics: %d to create, %d to change, %d unchanged"
+                        : "topics: %d created, %d changed, %d unchanged")
                 .formatted(
                         done.path("created_count").asInt(0),
                         done.path("changed_count").asInt(0),
@@ -108,7 +110,7 @@ final class TopicImportCommand implements Callable<Integer> {
     }
 
     private static String text(JsonNode value) {
-        return value.isNull() ? "the default" : value.asString("");
+        return value.isNull() ? "(default)" : value.asString("");
     }
 
     private List<Map<String, @Nullable Object>> json(JsonNode done) {

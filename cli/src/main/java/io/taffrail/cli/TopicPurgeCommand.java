@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 /** {@code taffrail topic purge TOPIC --before …}: deletes the oldest records (KIP-107). */
 @Command(
         name = "purge",
-        description = "Delete a topic's oldest records; the topic and its settings stay.",
+        description = "Delete a topic's oldest records, keeping the topic and its settings.",
         mixinStandardHelpOptions = true)
 final class TopicPurgeCommand implements Callable<Integer> {
 
@@ -46,19 +46,21 @@ final class TopicPurgeCommand implements Callable<Integer> {
             required = true,
             paramLabel = "end|N|@TIME|10m|TOKEN",
             description =
-                    "Which is the first record to stay: none (end), an offset, the first since a time"
-                            + " (ISO 8601 or ms since 1970) or since a duration back from now, or an"
-                            + " offset for each partition such as orders:0=42.")
+                    "Delete the records before this position: end (all records), an"
+                            + " offset, a time (ISO 8601 or epoch milliseconds), a duration"
+                            + " before now, or an offset per partition such as orders:0=42.")
     private String before = "";
 
     @Option(
             names = {"-p", "--partition"},
             split = ",",
             paramLabel = "P",
-            description = "Only these partitions, with commas.")
+            description = "Only these partitions, separated by commas.")
     private @Nullable Set<Integer> partitions;
 
-    @Option(names = "--dry-run", description = "Only show how many records would be deleted.")
+    @Option(
+            names = "--dry-run",
+            description = "Show how many records would be deleted without deleting them.")
     private boolean dryRun;
 
     /** Compaction has removed some of the records between two offsets. */
@@ -114,7 +116,8 @@ final class TopicPurgeCommand implements Callable<Integer> {
                     };
             if (wanted > end) {
                 throw new CommandFailure(
-                        "offset %d is above the end of %s, which is %d: give an offset up to there, or end for all records"
+                        ("Offset %d is beyond the end of %s, which is %d. Use a lower"
+                                        + " offset, or latest to delete all records.")
                                 .formatted(wanted, partition, end));
             }
             plan.put(partition, new Shortened(start, end, Math.max(start, wanted)));
@@ -138,11 +141,12 @@ final class TopicPurgeCommand implements Callable<Integer> {
 
     private CommandFailure notUnderstood() {
         return new CommandFailure(
-                "--before '"
+                "'"
                         + before
-                        + "' is not understood: use end for all records, an offset, @TIME (ISO 8601 or"
-                        + " ms since 1970), a duration back from now such as 10m or PT1H, or an offset"
-                        + " for each partition such as orders:0=42");
+                        + "' is not a valid position for a deletion. Use latest for all records,"
+                        + " an offset, @TIME (ISO 8601 or epoch milliseconds), a duration before"
+                        + " now such as 10m or PT1H, or an offset per partition such as"
+                        + " orders:0=42,1=17.");
     }
 
     private Set<TopicPartition> chosen(Admin admin, ResetTarget target)
@@ -162,7 +166,7 @@ final class TopicPurgeCommand implements Callable<Integer> {
         for (TopicPartition partition : chosen) {
             if (!partition.topic().equals(topic) || !all.contains(partition.partition())) {
                 throw new CommandFailure(
-                        "topic '%s' has no partition %s: it has 0 to %d"
+                        "Topic %s has no partition %s. Use a partition from 0 to %d."
                                 .formatted(topic, partition, all.size() - 1));
             }
         }
@@ -187,11 +191,11 @@ final class TopicPurgeCommand implements Callable<Integer> {
         mayBeFewer = policy != null && policy.value().contains("compact");
         if (policy != null && policy.value().strip().equals("compact")) {
             throw new CommandFailure(
-                    "records of "
+                    "Records of "
                             + topic
-                            + " cannot be deleted by offset or time, since its cleanup.policy is"
-                            + " compact: write a tombstone for each key, or set the policy to"
-                            + " compact,delete");
+                            + " cannot be deleted by offset or time, because its cleanup.policy"
+                            + " is compact. Write a tombstone for each key, or set the policy to"
+                            + " compact,delete.");
         }
     }
 

@@ -35,7 +35,7 @@ final class UserCommand {
 
     @Command(
             name = "list",
-            description = "List who has a password.",
+            description = "List the users that have a password.",
             mixinStandardHelpOptions = true)
     int list(@Mixin Cluster on, @Mixin Output as) throws ExecutionException, InterruptedException {
         try (Admin admin = on.admin()) {
@@ -71,15 +71,16 @@ final class UserCommand {
     @Command(
             name = "set-password",
             description =
-                    "Set a user's password, and create the user if it is new. The password is asked"
-                            + " for, or read from the input: on the command line others could see it.",
+                    "Set a user's password, creating the user if necessary. The"
+                            + " password is read from a prompt or from standard input, because"
+                            + " other users can see command-line arguments.",
             mixinStandardHelpOptions = true)
     int setPassword(
             @Mixin Cluster on,
             @Mixin Output as,
-            @Option(names = "--dry-run", description = "Only show what would change.")
+            @Option(names = "--dry-run", description = "Show the change without applying it.")
                     boolean dryRun,
-            @Parameters(paramLabel = "USER", description = "The user's name.") String user)
+            @Parameters(paramLabel = "USER", description = "The user name.") String user)
             throws ExecutionException, InterruptedException, IOException {
         String password = password(user);
         var changes = new ArrayList<UserScramCredentialAlteration>();
@@ -95,7 +96,7 @@ final class UserCommand {
                 user,
                 changes,
                 "would get a new password",
-                "has a new password, for all doors");
+                "has a new password for Kafka and HTTP clients");
     }
 
     private static String password(String user) throws IOException {
@@ -103,10 +104,10 @@ final class UserCommand {
         String given;
         if (console != null && console.isTerminal()) {
             char[] typed = console.readPassword("Password for %s: ", user);
-            char[] again = console.readPassword("Once more: ");
+            char[] again = console.readPassword("Repeat the password: ");
             given = typed == null ? "" : new String(typed);
             if (again == null || !given.equals(new String(again))) {
-                throw new CommandFailure("the two passwords differ: nothing was changed");
+                throw new CommandFailure("The passwords do not match. Nothing was changed.");
             }
         } else {
             given =
@@ -114,22 +115,22 @@ final class UserCommand {
                             .replaceFirst("\\R\\z", "");
         }
         if (given.isEmpty()) {
-            throw new CommandFailure("there is no password: type one, or send it as input");
+            throw new CommandFailure(
+                    "The password is empty. Enter one at the prompt, or pass it on standard input.");
         }
         return given;
     }
 
     @Command(
             name = "delete",
-            description =
-                    "Delete a user: the password is gone, and ACLs stay until they are removed.",
+            description = "Delete a user's password. The user's ACLs remain until you remove them.",
             mixinStandardHelpOptions = true)
     int delete(
             @Mixin Cluster on,
             @Mixin Output as,
-            @Option(names = "--dry-run", description = "Only show what would change.")
+            @Option(names = "--dry-run", description = "Show the change without applying it.")
                     boolean dryRun,
-            @Parameters(paramLabel = "USER", description = "The user's name.") String user)
+            @Parameters(paramLabel = "USER", description = "The user name.") String user)
             throws ExecutionException, InterruptedException {
         List<UserScramCredentialAlteration> changes;
         try (Admin admin = on.admin()) {
@@ -137,7 +138,8 @@ final class UserCommand {
                     admin.describeUserScramCredentials().all().get().get(user);
             if (known == null) {
                 throw new CommandFailure(
-                        "there is no user %s: `taffrail user list` names them".formatted(user));
+                        "User %s does not exist. List the users with `taffrail user list`."
+                                .formatted(user));
             }
             changes =
                     known.credentialInfos().stream()
@@ -145,7 +147,7 @@ final class UserCommand {
                                     info -> new UserScramCredentialDeletion(user, info.mechanism()))
                             .toList();
         }
-        return alter(on, as, dryRun, user, changes, "would be deleted", "is deleted");
+        return alter(on, as, dryRun, user, changes, "would be deleted", "was deleted");
     }
 
     private static int alter(

@@ -98,7 +98,7 @@ class CommandsTest {
     void aCommandAboutNodesTakesTheirNames(String command, @TempDir Path empty) {
         assertThat(Captured.run("cluster", command, "--data", empty.toString(), "broker-1"))
                 .satisfies(run ->
-                        assertThat(run.output()).contains("there is no cluster in " + empty));
+                        assertThat(run.output()).contains("There is no cluster in " + empty));
     }
 
     @Test

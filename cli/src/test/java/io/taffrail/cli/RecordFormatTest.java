@@ -46,7 +46,7 @@ class RecordFormatTest {
     @Test
     void aFieldThatDoesNotExistIsToldWithThoseThatDo() {
         assertThatThrownBy(() -> new RecordFormat("%q").print(record))
-                .hasMessageContaining("'%q' is not a field")
+                .hasMessageContaining("Unknown format field '%q'")
                 .hasMessageContaining("%o");
     }
 

@@ -46,7 +46,7 @@ class TextLinesTest {
         byte[] latin1 = "plain\ncafé\n".getBytes(StandardCharsets.ISO_8859_1);
         assertThatThrownBy(() -> lines(latin1))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageStartingWith("line 2 is not UTF-8: ")
+                .hasMessageStartingWith("Line 2 is not valid UTF-8. ")
                 .hasMessageContaining("iconv");
     }
 

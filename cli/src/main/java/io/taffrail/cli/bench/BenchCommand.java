@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "bench",
         description =
-                "Measure the cluster for some seconds, from here and with one client, through a topic"
-                        + " of its own that is deleted afterwards.",
+                "Measure throughput and latency with one client on this machine, using"
+                        + " a temporary topic.",
         mixinStandardHelpOptions = true)
 public final class BenchCommand implements Callable<Integer> {
 
@@ -39,42 +39,45 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--seconds",
             defaultValue = "10",
             description =
-                    "How long to write, half of it at full speed and half one record at a time; reading"
-                            + " comes between (default: ${DEFAULT-VALUE}).")
+                    "How long to produce: half at full speed, and half one record at a"
+                            + " time. The records are consumed in between (default:"
+                            + " ${DEFAULT-VALUE}).")
     private long seconds = 10;
 
     @Option(
             names = "--records",
             defaultValue = "1000000",
-            description = "How many records at most (default: ${DEFAULT-VALUE}).")
+            description = "The maximum number of records (default: ${DEFAULT-VALUE}).")
     private long records = 1_000_000;
 
     @Option(
             names = "--size",
             paramLabel = "BYTES",
             defaultValue = "1000",
-            description = "Of each value (default: ${DEFAULT-VALUE}).")
+            description = "The size of each value (default: ${DEFAULT-VALUE}).")
     private int sizeBytes = 1_000;
 
     @Option(
             names = "--acks",
             paramLabel = "all|1|0",
             defaultValue = "all",
-            description = "Whose acknowledgement to wait for (default: ${DEFAULT-VALUE}).")
+            description = "The producer's acks setting (default: ${DEFAULT-VALUE}).")
     private String acks = "all";
 
     @Option(
             names = {"-p", "--partitions"},
             defaultValue = "6",
-            description = "Of the topic (default: ${DEFAULT-VALUE}).")
+            description = "The topic's partition count (default: ${DEFAULT-VALUE}).")
     private int partitions = 6;
 
     @Option(
             names = {"-r", "--replicas"},
-            description = "Of each partition (default: the cluster's).")
+            description = "The topic's replication factor (default: the cluster's default).")
     private @Nullable Short replicas;
 
-    @Option(names = "--dry-run", description = "Only show what would be done.")
+    @Option(
+            names = "--dry-run",
+            description = "Show the benchmark's parameters without running it.")
     private boolean dryRun;
 
     @Override
@@ -117,20 +120,20 @@ public final class BenchCommand implements Callable<Integer> {
         try (Admin admin = on.admin()) {
             admin.deleteTopics(List.of(topic)).all().get();
         } catch (ExecutionException | InterruptedException e) {
-            System.err.println(
-                    "taffrail: topic " + topic + " could not be deleted: " + e.getMessage());
+            System.err.println("taffrail: Cannot delete topic " + topic + ": " + e.getMessage());
         }
     }
 
     private void check() {
         if (seconds < 1 || seconds > SECONDS_MAX) {
-            throw new CommandFailure("--seconds " + seconds + " is not within 1 to 3600");
+            throw new CommandFailure("--seconds " + seconds + " is out of range. Use 1 to 3600.");
         }
         if (sizeBytes < 0 || sizeBytes > SIZE_BYTES_MAX) {
             throw new CommandFailure(
                     "--size "
                             + sizeBytes
-                            + " is not within 0 to 1000000: more than that needs a higher max.message.bytes");
+                            + " is out of range. Use 0 to 1000000; larger records exceed the"
+                            + " default max.message.bytes.");
         }
     }
 
@@ -159,10 +162,12 @@ public final class BenchCommand implements Callable<Integer> {
                 sizeBytes,
                 acks,
                 partitions,
-                copies == 0 ? "the cluster's number of copies" : copies(copies));
+                copies == 0 ? "the default replication factor" : copies(copies));
         if (produced == null || consumed == null || latencies == null) {
             System.out.println(
-                    "would write for " + seconds + " s and read it once: nothing was done");
+                    "would produce for "
+                            + seconds
+                            + " s and consume the records once; nothing was run");
             return;
         }
         print("produce", produced);
@@ -170,12 +175,12 @@ public final class BenchCommand implements Callable<Integer> {
         print("acknowledged", latencies.acknowledged());
         print("received", latencies.received());
         if (consumed.records() < produced.records()) {
-            System.out.println("not all was read within 30 s");
+            System.out.println("not all records were consumed within 30 s");
         }
     }
 
     private static String copies(int copies) {
-        return copies == 1 ? "1 copy" : copies + " copies";
+        return copies == 1 ? "1 replica" : copies + " replicas";
     }
 
     private static void print(String what, Rate rate) {

@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "cluster",
         description =
-                "Show nodes, health and events; and run a cluster on this machine, each node"
-                        + " a process of its own (the others).",
+                "Show the nodes, health and events of any cluster, or run a"
+                        + " multi-process cluster on this machine.",
         subcommands = {InfoCommand.class, HealthCommand.class, EventsCommand.class})
 public final class ClusterCommand {
 
@@ -35,35 +35,50 @@ public final class ClusterCommand {
                 names = "--data",
                 paramLabel = "DIR",
                 defaultValue = "data/cluster",
-                description = "The folder of its data and logs (default: ${DEFAULT-VALUE}).")
+                description =
+                        "The cluster's directory for data and logs (default: ${DEFAULT-VALUE}).")
         Path directory = Path.of("data/cluster");
     }
 
     @Command(
             name = "up",
-            description = "Start every node that does not run, and wait until all are ready.",
+            description = "Start all nodes that are not running, and wait until they are ready.",
             mixinStandardHelpOptions = true)
     int up(
             @Mixin In in,
             @Mixin Output as,
-            @Option(names = "--controllers", defaultValue = "3") int controllers,
-            @Option(names = "--brokers", defaultValue = "3") int brokers,
-            @Option(names = "--gateways", defaultValue = "2") int gateways,
+            @Option(
+                            names = "--controllers",
+                            defaultValue = "3",
+                            description = "The number of controllers (default: 3).")
+                    int controllers,
+            @Option(
+                            names = "--brokers",
+                            defaultValue = "3",
+                            description = "The number of brokers (default: 3).")
+                    int brokers,
+            @Option(
+                            names = "--gateways",
+                            defaultValue = "2",
+                            description = "The number of gateways (default: 2).")
+                    int gateways,
             @Option(
                             names = "--kafka-port",
                             defaultValue = "9092",
                             description =
-                                    "The first broker's; the next ones are 2 and 4 higher, then come gateways.")
+                                    "The first broker's Kafka port. Each additional"
+                                            + " broker, and then each gateway, adds 2.")
                     int kafkaPort,
             @Option(
                             names = "--http-port",
                             defaultValue = "8080",
-                            description = "The first gateway's; the next one is 1 higher.")
+                            description =
+                                    "The first gateway's HTTP port. Each additional gateway adds 1.")
                     int httpPort,
             @Option(
                             names = "--port-base",
                             defaultValue = "19090",
-                            description = "Where the ports begin that nodes use among themselves.")
+                            description = "The start of the port range for internal listeners.")
                     int portBase)
             throws IOException, InterruptedException {
         var wanted = new Layout(controllers, brokers, gateways, kafkaPort, httpPort, portBase);
@@ -91,7 +106,7 @@ public final class ClusterCommand {
     @Command(
             name = "status",
             description =
-                    "Show the state of each node; the exit code is 1 when one is not running.",
+                    "Show the state of each node. Exits with status 1 if a node is not running.",
             mixinStandardHelpOptions = true)
     int status(@Mixin In in, @Mixin Output as) throws IOException {
         LocalCluster cluster = LocalCluster.open(in.directory);
@@ -138,7 +153,7 @@ public final class ClusterCommand {
 
     @Command(
             name = "pause",
-            description = "Pause nodes (SIGSTOP), as if their machines froze.",
+            description = "Pause nodes (SIGSTOP) to simulate a frozen machine.",
             mixinStandardHelpOptions = true)
     int pause(@Mixin In in, @Parameters(arity = "1..*") List<String> names)
             throws IOException, InterruptedException {
@@ -165,7 +180,7 @@ public final class ClusterCommand {
 
     @Command(
             name = "stop",
-            description = "Stop nodes in order (SIGTERM), and wait.",
+            description = "Shut down nodes gracefully (SIGTERM), and wait until they exit.",
             mixinStandardHelpOptions = true)
     int stop(@Mixin In in, @Parameters(arity = "1..*") List<String> names)
             throws IOException, InterruptedException {
@@ -189,7 +204,7 @@ public final class ClusterCommand {
 
     @Command(
             name = "restart",
-            description = "Restart all nodes, one after the other, while the others serve.",
+            description = "Perform a rolling restart of all nodes.",
             mixinStandardHelpOptions = true)
     int restart(@Mixin In in) throws IOException, InterruptedException {
         LocalCluster.open(in.directory).restart(System.out::println);
@@ -198,7 +213,7 @@ public final class ClusterCommand {
 
     @Command(
             name = "down",
-            description = "Stop all nodes; their data stays.",
+            description = "Stop all nodes and keep their data.",
             mixinStandardHelpOptions = true)
     int down(@Mixin In in) throws IOException, InterruptedException {
         LocalCluster.open(in.directory).stop();

@@ -77,7 +77,9 @@ record Layout(
                 String other = owners.put(port, each.name());
                 if (other != null) {
                     throw new CommandFailure(
-                            "port %d would be that of %s and of %s: choose a --kafka-port, --http-port and --port-base that are further apart"
+                            ("Port %d would be assigned to both %s and %s. Choose"
+                                            + " values for --kafka-port, --http-port and --port-base"
+                                            + " that are further apart.")
                                     .formatted(port, other, each.name()));
                 }
             }

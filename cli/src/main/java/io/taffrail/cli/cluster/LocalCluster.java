@@ -54,7 +54,9 @@ final class LocalCluster {
         Path file = directory.resolve(LAYOUT);
         if (!Files.exists(file)) {
             throw new CommandFailure(
-                    "there is no cluster in " + directory + ": start one with cluster up");
+                    "There is no cluster in "
+                            + directory
+                            + ". Start one with `taffrail cluster up`.");
         }
         var properties = new Properties();
         try (var in = Files.newBufferedReader(file)) {
@@ -77,14 +79,15 @@ final class LocalCluster {
                 .findFirst()
                 .orElseThrow(() ->
                         new CommandFailure(
-                                "there is no node "
+                                "Node "
                                         + name
-                                        + ": the nodes are "
+                                        + " does not exist. The nodes are "
                                         + String.join(
                                                 ", ",
                                                 nodes.stream()
                                                         .map(each -> each.node().name())
-                                                        .toList())));
+                                                        .toList())
+                                        + "."));
     }
 
     /** Starts all nodes that do not run at the same time, and waits until they are ready. */
@@ -116,12 +119,13 @@ final class LocalCluster {
                 socket.setReuseAddress(true);
             } catch (IOException e) {
                 throw new CommandFailure(
-                        "port "
+                        "Port "
                                 + port
                                 + " of "
                                 + node.name()
-                                + " is in use: stop what uses it, or start a cluster in another"
-                                + " directory with other --kafka-port, --http-port and --port-base");
+                                + " is in use. Stop the process that uses it, or start a cluster"
+                                + " in another directory with a different --kafka-port,"
+                                + " --http-port and --port-base.");
             }
         }
     }
@@ -132,9 +136,9 @@ final class LocalCluster {
                 () -> process.state() == State.STOPPED,
                 () ->
                         process.node().name()
-                                + " is not ready; its log "
+                                + " is not ready. The last lines of "
                                 + process.log()
-                                + " ends with\n"
+                                + ":\n"
                                 + process.lastWords());
     }
 
@@ -188,7 +192,7 @@ final class LocalCluster {
                                 .filter(text -> text.contains("\"items\":[]"))
                                 .isPresent(),
                 () -> false,
-                () -> "some partitions have replicas that do not catch up: see cluster status");
+                () -> "Some partitions are still under-replicated. See `taffrail cluster status`.");
     }
 
     /** Stops all that run: gateways, brokers, controllers; those of one kind at the same time. */

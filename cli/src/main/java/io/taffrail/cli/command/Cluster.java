@@ -14,7 +14,7 @@ public final class Cluster {
             names = {"-b", "--brokers"},
             paramLabel = "HOST:PORT",
             defaultValue = "${env:TAFFRAIL_BROKERS:-localhost:9092}",
-            description = "Bootstrap brokers (default: $TAFFRAIL_BROKERS, or ${DEFAULT-VALUE}).")
+            description = "Bootstrap servers (default: $TAFFRAIL_BROKERS, or ${DEFAULT-VALUE}).")
     private String brokers = "";
 
     public String brokers() {
@@ -33,8 +33,7 @@ public final class Cluster {
         try (Admin admin = admin()) {
             return admin.describeCluster().clusterId().get();
         } catch (ExecutionException e) {
-            throw new CommandFailure(
-                    "the cluster does not tell its id: " + String.valueOf(e.getCause()));
+            throw new CommandFailure("Cannot get the cluster id: " + String.valueOf(e.getCause()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "";

@@ -37,7 +37,8 @@ public final class Output {
             names = "--format",
             paramLabel = "text|json",
             defaultValue = "text",
-            description = "How to print: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+            description =
+                    "The output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private Format format = Format.text;
 
     public boolean isJson() {

@@ -69,7 +69,7 @@ public final class SignIn {
             settings.load(in);
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandFailure(
-                    "the settings of clients, %s, cannot be read (%s): check %s and %s"
+                    "Cannot read the client configuration %s (%s). Check %s and %s."
                             .formatted(file, e, OPTION, VARIABLE));
         }
         return new SignIn(settings);
@@ -132,7 +132,8 @@ public final class SignIn {
         } catch (RuntimeException e) {
             // Without the text, in which the password stands.
             throw new CommandFailure(
-                    "sasl.jaas.config cannot be read: write …ScramLoginModule required username=\"…\" password=\"…\";");
+                    "Cannot parse sasl.jaas.config. Use …ScramLoginModule required"
+                            + " username=\"…\" password=\"…\";");
         }
     }
 
@@ -149,7 +150,7 @@ public final class SignIn {
             context.init(null, managers.getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new CommandFailure("the trusted certificates cannot be used: " + e.getMessage());
+            throw new CommandFailure("Cannot load the trusted certificates: " + e.getMessage());
         }
     }
 }

@@ -48,15 +48,17 @@ public final class ConnectClient {
             paramLabel = "URL",
             defaultValue = "${env:TAFFRAIL_CONNECT:-http://localhost:8083}",
             description =
-                    "A worker of Kafka Connect (default: $TAFFRAIL_CONNECT, or ${DEFAULT-VALUE}).")
+                    "The URL of a Kafka Connect worker (default: $TAFFRAIL_CONNECT, or"
+                            + " ${DEFAULT-VALUE}).")
     private String url = "";
 
     @Option(
             names = "--connect-user",
             paramLabel = "NAME[:PASSWORD]",
             description =
-                    "The user, where the worker asks for one (default: $TAFFRAIL_CONNECT_USER)."
-                            + " A password that is left out is asked for.")
+                    "Credentials for a worker that requires authentication (default:"
+                            + " $TAFFRAIL_CONNECT_USER). Prompts for the password if it is"
+                            + " omitted.")
     private @Nullable String user;
 
     String url() {
@@ -94,7 +96,7 @@ public final class ConnectClient {
             request = HttpRequest.newBuilder(URI.create(url() + path));
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(
-                    "--connect " + url + " is not an address: write it as http://HOST:PORT");
+                    "--connect " + url + " is not a valid URL. Use http://HOST:PORT.");
         }
         authorization().ifPresent(known -> request.header("Authorization", known));
         return request.header("Accept", "application/json")
@@ -127,15 +129,11 @@ public final class ConnectClient {
         Console console = System.console();
         char[] typed =
                 console != null && console.isTerminal()
-                        ? console.readPassword("Password of %s for Kafka Connect: ", name)
+                        ? console.readPassword("Kafka Connect password for %s: ", name)
                         : null;
         if (typed == null) {
             throw new CommandFailure(
-                    "there is no password for "
-                            + name
-                            + ": set "
-                            + USER_VARIABLE
-                            + "=NAME:PASSWORD");
+                    "No password for " + name + ". Set " + USER_VARIABLE + "=NAME:PASSWORD.");
         }
         return new String(typed);
     }
@@ -167,13 +165,12 @@ public final class ConnectClient {
                             && !(e instanceof HttpConnectTimeoutException);
             throw new CommandFailure(
                     isSlow
-                            ? "the worker of Kafka Connect at "
+                            ? "The request to the Kafka Connect worker at "
                                     + url()
-                                    + " does not answer in time: its log says what it waits for"
-                            : "no worker of Kafka Connect answers at "
+                                    + " timed out. Check the worker's log."
+                            : "Cannot connect to a Kafka Connect worker at "
                                     + url()
-                                    + ": start one there, or name one with --connect or"
-                                    + " TAFFRAIL_CONNECT");
+                                    + ". Start one, or specify its URL with --connect or TAFFRAIL_CONNECT.");
         }
     }
 
@@ -183,10 +180,11 @@ public final class ConnectClient {
             throw new CommandFailure(
                     url()
                             + (user == null || user.isBlank()
-                                    ? " asks for a user"
-                                    : " refuses this user or password")
-                            + ": give one with --connect-user or "
-                            + USER_VARIABLE);
+                                    ? " requires authentication"
+                                    : " rejected the user name or password")
+                            + ". Specify credentials with --connect-user or "
+                            + USER_VARIABLE
+                            + ".");
         }
         JsonNode body = body(response);
         if (status < 400) {
@@ -195,12 +193,13 @@ public final class ConnectClient {
         String reason = body.path("message").asString("");
         if (isSharingOut(response)) {
             throw new CommandFailure(
-                    "the workers at "
+                    "The workers at "
                             + url()
-                            + " are still sharing out their connectors (rebalance): try again later"
-                            + (reason.isEmpty() ? "" : "; they say: " + reason));
+                            + " are still rebalancing. Retry later."
+                            + (reason.isEmpty() ? "" : " The worker reports: " + reason));
         }
-        throw new CommandFailure(reason.isEmpty() ? url() + " answers " + status : reason);
+        throw new CommandFailure(
+                reason.isEmpty() ? url() + " returned status " + status + "." : reason);
     }
 
     private JsonNode body(HttpResponse<String> response) {
@@ -212,10 +211,10 @@ public final class ConnectClient {
         } catch (JacksonException e) {
             throw new CommandFailure(
                     url()
-                            + " answers "
+                            + " returned status "
                             + response.statusCode()
-                            + ", and not in JSON: it is not a worker of Kafka Connect; name one with"
-                            + " --connect or TAFFRAIL_CONNECT");
+                            + " without a JSON body, so it is not a Kafka Connect worker."
+                            + " Specify one with --connect or TAFFRAIL_CONNECT.");
         }
     }
 }

@@ -15,17 +15,18 @@ import picocli.CommandLine.Parameters;
 /** {@code taffrail connector …}: those that need more than a method have a class of their own. */
 @Command(
         name = "connector",
-        description = "List, create, watch, pause, restart and delete connectors of Kafka Connect.",
+        description = "List, create, describe, pause, restart and delete Kafka Connect connectors.",
         subcommands = {DescribeCommand.class, CreateCommand.class, RestartCommand.class})
 public final class ConnectorCommand {
 
-    private static final String TRIED = "Only check the names, and show what would happen.";
+    private static final String TRIED =
+            "Check the names and show what would happen without changing anything.";
 
     @Command(
             name = "list",
             description =
-                    "List connectors with their state, their tasks and their topics. Ends with 1 when"
-                            + " something has failed.",
+                    "List connectors with their state, tasks and topics. Exits with"
+                            + " status 1 if a connector or task has failed.",
             mixinStandardHelpOptions = true)
     int list(@Mixin ConnectClient connect, @Mixin Output as) throws InterruptedException {
         var connectors = new Connectors(connect);
@@ -57,21 +58,21 @@ public final class ConnectorCommand {
         if (!failed.isEmpty()) {
             // Beside the list, which may go into a pipe.
             System.err.println(
-                    "`taffrail connector describe "
+                    "Run `taffrail connector describe "
                             + failed.getFirst()
-                            + "` says why it has failed");
+                            + "` to see the cause of the failure.");
         }
         return failed.isEmpty() ? 0 : 1;
     }
 
     @Command(
             name = "plugins",
-            description = "List the connectors that a worker has installed.",
+            description = "List the connector plugins installed on a worker.",
             mixinStandardHelpOptions = true)
     int plugins(
             @Mixin ConnectClient connect,
             @Mixin Output as,
-            @Option(names = "--all", description = "Also converters, transforms and predicates.")
+            @Option(names = "--all", description = "Include converters, transforms and predicates.")
                     boolean hasAll)
             throws InterruptedException {
         List<Plugin> plugins = InstalledPlugins.of(connect, hasAll).plugins();
@@ -98,7 +99,7 @@ public final class ConnectorCommand {
 
     @Command(
             name = "pause",
-            description = "Pause connectors. Their tasks wait, and keep what they hold.",
+            description = "Pause connectors. Their tasks stop processing but keep their resources.",
             mixinStandardHelpOptions = true)
     int pause(
             @Mixin ConnectClient connect,
@@ -111,7 +112,7 @@ public final class ConnectorCommand {
 
     @Command(
             name = "resume",
-            description = "Let connectors go on that were paused or stopped.",
+            description = "Resume paused or stopped connectors.",
             mixinStandardHelpOptions = true)
     int resume(
             @Mixin ConnectClient connect,
@@ -125,7 +126,8 @@ public final class ConnectorCommand {
 
     @Command(
             name = "stop",
-            description = "Stop connectors. Their tasks end, and the settings stay.",
+            description =
+                    "Stop connectors. Their tasks shut down, and their configuration is kept.",
             mixinStandardHelpOptions = true)
     int stop(
             @Mixin ConnectClient connect,
@@ -139,8 +141,8 @@ public final class ConnectorCommand {
     @Command(
             name = "delete",
             description =
-                    "Delete connectors. Topics and offsets stay: a new connector with the same name"
-                            + " goes on from there.",
+                    "Delete connectors. Topics and offsets are kept, so a new"
+                            + " connector with the same name resumes from those offsets.",
             mixinStandardHelpOptions = true)
     int delete(
             @Mixin ConnectClient connect,

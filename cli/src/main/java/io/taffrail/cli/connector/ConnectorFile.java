@@ -41,12 +41,12 @@ record ConnectorFile(
             bytes = Files.readAllBytes(Path.of(file));
         } else {
             throw new CommandFailure(
-                    "there is no file "
+                    "File "
                             + file
-                            + ": name one with a connector, - for standard input, or give the"
-                            + " settings of the connector "
+                            + " does not exist. Specify a connector file or - for standard"
+                            + " input, or use -c to configure a connector named "
                             + file
-                            + " with -c");
+                            + ".");
         }
         return parse(file, bytes);
     }
@@ -56,11 +56,11 @@ record ConnectorFile(
         try {
             text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (CharacterCodingException e) {
-            throw new CommandFailure(file + " is not UTF-8: convert it");
+            throw new CommandFailure(file + " is not valid UTF-8. Convert it first.");
         }
         text = text.startsWith(MARK) ? text.substring(MARK.length()) : text;
         if (text.isBlank()) {
-            throw new CommandFailure(file + " is empty: a connector was expected");
+            throw new CommandFailure(file + " is empty. Expected a connector configuration.");
         }
         boolean isJson = text.stripLeading().startsWith("{") || text.stripLeading().startsWith("[");
         return isJson ? ofJson(file, text) : ofProperties(file, text);
@@ -74,14 +74,14 @@ record ConnectorFile(
             int line = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
             throw new CommandFailure(
                     file
-                            + " is no valid JSON"
+                            + " is not valid JSON"
                             + (line > 0 ? " (line " + line + ")" : "")
                             + ": "
                             + e.getOriginalMessage());
         }
         if (!json.isObject()) {
             throw new CommandFailure(
-                    file + " has a list: write one connector, {\"name\": …, \"config\": {…}}");
+                    file + " must contain one connector object: {\"name\": …, \"config\": {…}}");
         }
         JsonNode settings = json.path("config").isObject() ? json.path("config") : json;
         var config = new TreeMap<String, String>();
@@ -90,11 +90,11 @@ record ConnectorFile(
                     JsonNode value = each.getValue();
                     if (value.isContainer()) {
                         throw new CommandFailure(
-                                "%s: the setting %s is %s: write its value as a text"
+                                "%s: the setting %s is %s. Use a string."
                                         .formatted(
                                                 file,
                                                 each.getKey(),
-                                                value.isArray() ? "a list" : "an object"));
+                                                value.isArray() ? "an array" : "an object"));
                     }
                     if (!value.isNull()) {
                         config.put(each.getKey(), value.asString());
@@ -111,7 +111,7 @@ record ConnectorFile(
         try {
             properties.load(new StringReader(text));
         } catch (IllegalArgumentException e) {
-            throw new CommandFailure(file + " is neither JSON nor properties: " + e.getMessage());
+            throw new CommandFailure(file + " is not a JSON or properties file: " + e.getMessage());
         }
         var config = new TreeMap<String, String>();
         properties

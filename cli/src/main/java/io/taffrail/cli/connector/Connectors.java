@@ -43,7 +43,9 @@ final class Connectors {
         Optional<JsonNode> status = connect.find(path(name) + "/status");
         if (status.isEmpty() && config(name) == null) {
             throw new CommandFailure(
-                    "there is no connector " + name + ": `taffrail connector list` names them");
+                    "Connector "
+                            + name
+                            + " does not exist. List the connectors with `taffrail connector list`.");
         }
         // A new one has no status before a worker has begun with it.
         return ConnectorStatus.of(name, status.orElseGet(MissingNode::getInstance));

@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "create",
         description = {
-            "Create a connector, or give the one that has its name these settings.",
-            "A worker checks them first, and each error is shown beside its setting."
+            "Create a connector, or replace the configuration of an existing one.",
+            "The worker validates the configuration first. Errors are listed by setting."
         },
         mixinStandardHelpOptions = true)
 final class CreateCommand implements Callable<Integer> {
@@ -36,21 +36,26 @@ final class CreateCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FILE|NAME",
             description =
-                    "A file in JSON or properties, or - for standard input; with -c the name of the"
-                            + " connector.")
+                    "A JSON or properties file, or - for standard input. With -c, the"
+                            + " connector's name.")
     private String given = "";
 
     @Option(
             names = {"-c", "--config"},
             paramLabel = "SETTING=VALUE",
             description =
-                    "A setting; may be repeated. It goes before that of a .json or .properties file.")
+                    "A connector setting, which overrides the value in a .json or"
+                            + " .properties file. Repeatable.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
-    @Option(names = "--name", description = "The connector's name, in place of that in the file.")
+    @Option(
+            names = "--name",
+            description = "The connector's name, which overrides the name in the file.")
     private @Nullable String name;
 
-    @Option(names = "--dry-run", description = "Only check the settings, and show what changes.")
+    @Option(
+            names = "--dry-run",
+            description = "Validate the configuration and show the changes without applying them.")
     private boolean dryRun;
 
     /**
@@ -96,7 +101,7 @@ final class CreateCommand implements Callable<Integer> {
     private String connectorName(ConnectorFile file) {
         String found = name == null ? file.name() : name;
         if (found == null || found.isBlank()) {
-            throw new CommandFailure(given + " has no name for the connector: give it with --name");
+            throw new CommandFailure(given + " does not name the connector. Specify --name.");
         }
         return found.strip();
     }
@@ -114,7 +119,8 @@ final class CreateCommand implements Callable<Integer> {
         errors.forEach((setting, reasons) ->
                 reasons.forEach(reason -> rows.add(List.of(setting, reason))));
         Output.table(System.out, List.of("SETTING", "ERROR"), rows);
-        System.out.println(connector + " is refused: correct these settings");
+        System.out.println(
+                "The configuration of " + connector + " is invalid. Correct these settings.");
     }
 
     private static List<Change> changes(
@@ -147,7 +153,7 @@ final class CreateCommand implements Callable<Integer> {
             return;
         }
         if (changes.isEmpty()) {
-            System.out.println(connector + " has these settings already");
+            System.out.println(connector + " already has this configuration");
             return;
         }
         if (!isNew) {

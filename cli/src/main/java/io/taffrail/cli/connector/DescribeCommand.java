@@ -17,8 +17,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "describe",
         description =
-                "Show a connector: its tasks, what has failed and why, its settings. Ends with 1 when"
-                        + " something has failed.",
+                "Show a connector's tasks, failures and configuration. Exits with"
+                        + " status 1 if the connector or a task has failed.",
         mixinStandardHelpOptions = true)
 final class DescribeCommand implements Callable<Integer> {
 
@@ -28,7 +28,7 @@ final class DescribeCommand implements Callable<Integer> {
     @Parameters(paramLabel = "NAME")
     private String name = "";
 
-    @Option(names = "--trace", description = "Show failures as a whole, with their stack traces.")
+    @Option(names = "--trace", description = "Show the full stack trace of each failure.")
     private boolean hasTrace;
 
     @Override

@@ -59,20 +59,19 @@ record InstalledPlugins(List<Plugin> plugins) {
      * @throws CommandFailure when no connector is called so
      */
     void require(@Nullable String given) {
-        String remedy = "`taffrail connector plugins` lists what is installed";
+        String remedy = "List the installed connectors with `taffrail connector plugins`.";
         if (given == null || given.isBlank()) {
-            throw new CommandFailure(
-                    "connector.class is missing: set it to the class of a connector; " + remedy);
+            throw new CommandFailure("connector.class is required. " + remedy);
         }
         if (plugins.stream().noneMatch(each -> each.isCalled(given))) {
             String nearest =
                     plugins.stream()
                             .filter(each -> likeness(each, given) >= LIKENESS_MIN)
                             .max(Comparator.comparingDouble(each -> likeness(each, given)))
-                            .map(each -> ", but " + each.name() + " is")
+                            .map(each -> " Did you mean " + each.name() + "?")
                             .orElse("");
             throw new CommandFailure(
-                    "the connector %s is not installed%s: %s".formatted(given, nearest, remedy));
+                    "The connector %s is not installed.%s %s".formatted(given, nearest, remedy));
         }
     }
 

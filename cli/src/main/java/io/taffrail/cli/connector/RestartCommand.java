@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 /** {@code taffrail connector restart}: all of a connector, what has failed, or one task. */
 @Command(
         name = "restart",
-        description = "Restart a connector with its tasks, or only a part of it.",
+        description = "Restart a connector and its tasks, only the failed ones, or a single task.",
         mixinStandardHelpOptions = true)
 final class RestartCommand implements Callable<Integer> {
 
@@ -25,19 +25,21 @@ final class RestartCommand implements Callable<Integer> {
     @Parameters(paramLabel = "NAME")
     private String name = "";
 
-    @Option(names = "--failed", description = "Only what has failed.")
+    @Option(names = "--failed", description = "Restart only the failed connector and tasks.")
     private boolean onlyFailed;
 
-    @Option(names = "--task", paramLabel = "N", description = "Only this task.")
+    @Option(names = "--task", paramLabel = "N", description = "Restart only this task.")
     private @Nullable Integer task;
 
-    @Option(names = "--dry-run", description = "Only show what would be restarted.")
+    @Option(
+            names = "--dry-run",
+            description = "Show what would be restarted without restarting it.")
     private boolean dryRun;
 
     @Override
     public Integer call() throws InterruptedException {
         if (onlyFailed && task != null) {
-            throw new CommandFailure("--failed and --task exclude each other: leave one out");
+            throw new CommandFailure("--failed and --task are mutually exclusive.");
         }
         List<String> chosen =
                 chosen(new Connectors(connect).status(name)).stream().map(Part::name).toList();
@@ -51,7 +53,7 @@ final class RestartCommand implements Callable<Integer> {
             json.put("dry_run", dryRun);
             Output.json(System.out, json);
         } else if (chosen.isEmpty()) {
-            System.out.println("nothing of " + name + " has failed");
+            System.out.println(name + " has no failures to restart");
         } else {
             System.out.printf(
                     "%s %s: %s%n",
@@ -71,7 +73,7 @@ final class RestartCommand implements Callable<Integer> {
                 status.tasks().stream().filter(each -> each.name().equals("task " + task)).toList();
         if (found.isEmpty()) {
             throw new CommandFailure(
-                    "%s has no task %d: it has %s"
+                    "Connector %s has no task %d. Its tasks: %s."
                             .formatted(
                                     name,
                                     task,

@@ -30,12 +30,11 @@ final class ClusterSteps {
 
     static StepResult controller(ListenerProbe peer) {
         if (!peer.knows(ApiKeys.DESCRIBE_QUORUM)) {
-            return StepResult.skipped(
-                    "controller", "this broker does not name the leader of the quorum");
+            return StepResult.skipped("controller", "this broker does not support DescribeQuorum");
         }
         String remedy =
-                "start the controllers: a majority of them must run and reach each other; see"
-                        + " `taffrail cluster info` and their logs";
+                "Start the controllers. A majority must be running and able to reach"
+                        + " each other. See `taffrail cluster info` and the controller logs.";
         try {
             var partition =
                     new TopicPartition(
@@ -57,7 +56,7 @@ final class ClusterSteps {
                             "controller", "no controller is active: " + error.message(), remedy);
         } catch (IOException | RuntimeException e) {
             return StepResult.wrong(
-                    "controller", "no controller answers: " + e.getMessage(), remedy);
+                    "controller", "no controller responded: " + e.getMessage(), remedy);
         }
     }
 
@@ -65,7 +64,7 @@ final class ClusterSteps {
         boolean doesTell =
                 peer.knows(ApiKeys.DESCRIBE_CLUSTER) && peer.version(ApiKeys.DESCRIBE_CLUSTER) >= 2;
         if (!doesTell) {
-            return StepResult.skipped("brokers", "this broker does not tell which ones are fenced");
+            return StepResult.skipped("brokers", "this broker does not report fenced brokers");
         }
         try {
             var data = new DescribeClusterRequestData().setIncludeFencedBrokers(true);
@@ -84,10 +83,13 @@ final class ClusterSteps {
                     : StepResult.wrong(
                             "brokers",
                             "down (fenced): " + fenced,
-                            "start them again, or see their logs for why they do not reach a controller");
+                            "Restart them, or check their logs for errors connecting"
+                                    + " to a controller.");
         } catch (IOException | RuntimeException e) {
             return StepResult.wrong(
-                    "brokers", "could not be asked: " + e.getMessage(), "see that broker's log");
+                    "brokers",
+                    "the DescribeCluster request failed: " + e.getMessage(),
+                    "Check that broker's log.");
         }
     }
 
@@ -101,27 +103,28 @@ final class ClusterSteps {
                                                 topic.name() + "-" + partition.partitionIndex()))
                         .toList();
         return offline.isEmpty()
-                ? StepResult.ok("partitions", "each has a leader")
+                ? StepResult.ok("partitions", "all have a leader")
                 : StepResult.wrong(
                         "partitions",
-                        "%d have no leader, so nothing is written or read there: %s%s"
+                        "%d have no leader and are unavailable: %s%s"
                                 .formatted(
                                         offline.size(),
                                         String.join(
                                                 ", ", offline.stream().limit(NAMED_MAX).toList()),
                                         offline.size() > NAMED_MAX ? " …" : ""),
-                        "bring back the brokers that have their replicas: `taffrail topic describe TOPIC` names them");
+                        "Start the brokers that hold their replicas. `taffrail topic"
+                                + " describe TOPIC` lists them.");
     }
 
     static StepResult http(GatewayClient gateway) throws InterruptedException {
         try {
             String cluster = gateway.get("/ui/v1/overview").path("clusterId").asString("");
-            return StepResult.ok("http", gateway.url() + " answers, for cluster " + cluster);
+            return StepResult.ok("http", gateway.url() + " is a gateway of cluster " + cluster);
         } catch (CommandFailure e) {
             return StepResult.wrong(
                     "http",
                     String.valueOf(e.getMessage()),
-                    "Kafka clients do not need it; for REST, WebSocket and the dashboard it must answer");
+                    "Kafka clients do not need HTTP, but REST, WebSocket and the dashboard do.");
         }
     }
 
@@ -136,14 +139,15 @@ final class ClusterSteps {
             return isFar
                     ? StepResult.wrong(
                             "clock",
-                            "the cluster's is %d s %s this machine's"
+                            "the cluster's clock is %d s %s this machine's"
                                     .formatted(
                                             Math.abs(skewMs) / 1_000,
                                             skewMs > 0 ? "ahead of" : "behind"),
-                            "set the clocks (NTP): retention, lag in seconds and offsets by time go by them")
-                    : StepResult.ok("clock", "differs by less than 5 s");
+                            "Synchronize the clocks with NTP. Retention, time lag and"
+                                    + " offset lookups by timestamp depend on them.")
+                    : StepResult.ok("clock", "the clock skew is less than 5 s");
         } catch (CommandFailure e) {
-            return StepResult.skipped("clock", "is told by HTTP, which does not answer");
+            return StepResult.skipped("clock", "skipped because the gateway is unreachable");
         }
     }
 }

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 final class ConnectionSteps {
 
     private static final String UP_REMEDY =
-            "start a cluster (`taffrail up`), or name the right one with -b HOST:PORT";
+            "Start a cluster with `taffrail up`, or specify its address with -b HOST:PORT.";
 
     private final Address address;
     private final GatewayClient gateway;
@@ -47,12 +47,12 @@ final class ConnectionSteps {
     StepResult name() {
         try {
             return StepResult.ok(
-                    "name", address.host() + " is " + address.resolve().getHostAddress());
+                    "name", address.host() + " resolves to " + address.resolve().getHostAddress());
         } catch (UnknownHostException e) {
             return StepResult.wrong(
                     "name",
-                    address.host() + " is not a name that this machine knows",
-                    "correct -b, or make the name known here: DNS, or a line in /etc/hosts");
+                    "cannot resolve " + address.host(),
+                    "Correct the address in -b, or add the host to DNS or /etc/hosts.");
         }
     }
 
@@ -62,36 +62,40 @@ final class ConnectionSteps {
         } catch (IOException e) {
             return StepResult.wrong(
                     "port",
-                    "no connection to " + address + ": " + e.getMessage(),
-                    "is it running, and on that port? "
+                    "cannot connect to " + address + ": " + e.getMessage(),
+                    "Check that the node is running on that port. "
                             + UP_REMEDY
-                            + "; a node listens on 127.0.0.1 only, unless it was told otherwise (`taffrail up --host 0.0.0.0`)");
+                            + " By default, a node listens only on 127.0.0.1; use `taffrail up"
+                            + " --host 0.0.0.0` for remote clients.");
         }
     }
 
     StepResult protocol() throws InterruptedException {
         try {
             return switch (peer.greet()) {
-                case KAFKA -> StepResult.ok("protocol", address + " speaks Kafka");
+                case KAFKA -> StepResult.ok("protocol", address + " is a Kafka listener");
                 case HTTP ->
                         StepResult.wrong(
                                 "protocol",
-                                address + " speaks HTTP, and not Kafka",
+                                address + " is an HTTP listener, not a Kafka listener",
                                 kafkaBehind(address));
                 case TLS -> {
                     isEncrypted = true;
                     yield SignIn.present().isEncrypted()
-                            ? StepResult.ok("protocol", address + " is encrypted")
+                            ? StepResult.ok("protocol", address + " uses TLS")
                             : StepResult.wrong(
                                     "protocol",
-                                    address + " wants TLS, and this command connects without",
-                                    "name the settings of a client with --command-config or TAFFRAIL_CONFIG: `taffrail secure` wrote them into clients/client.properties");
+                                    address
+                                            + " requires TLS, but this command is not configured for TLS",
+                                    "Specify a client configuration with"
+                                            + " --command-config or TAFFRAIL_CONFIG. `taffrail"
+                                            + " secure` writes one to clients/client.properties.");
                 }
                 case SOMETHING_ELSE ->
                         StepResult.wrong(
                                 "protocol",
-                                address + " speaks neither Kafka nor HTTP nor TLS",
-                                "another program has this port: " + UP_REMEDY);
+                                address + " is not a Kafka, HTTP or TLS listener",
+                                "Another program is using this port. " + UP_REMEDY);
             };
         } catch (IOException e) {
             return StepResult.wrong("protocol", address + ": " + e.getMessage(), UP_REMEDY);
@@ -107,16 +111,16 @@ final class ConnectionSteps {
                     GatewayClient.at("http://" + http).get("/ui/v1/nodes").path("brokers")) {
                 String host = broker.path("host").asString("");
                 if (!host.isEmpty()) {
-                    return "this is the HTTP port; the Kafka port is "
+                    return "This is the HTTP port. The Kafka port is "
                             + broker.path("port").asInt(0)
-                            + ": -b "
+                            + ": use -b "
                             + new Address(host, broker.path("port").asInt(0));
                 }
             }
         } catch (CommandFailure notOurs) {
-            return "it is not a gateway of Taffrail either: " + UP_REMEDY;
+            return "It is not a Taffrail gateway either. " + UP_REMEDY;
         }
-        return "this is the HTTP port; the Kafka port is 9092 unless it was set otherwise";
+        return "This is the HTTP port. The default Kafka port is 9092.";
     }
 
     /** Whether the steps after this one need a client that encrypts or signs in. */
@@ -126,16 +130,17 @@ final class ConnectionSteps {
 
     /** Signs in as every client does, and asks for the brokers. */
     static StepResult signIn(Admin admin) throws InterruptedException {
-        String who = SignIn.present().user().orElse("without a name");
+        String who = SignIn.present().user().orElse("the client");
         try {
             int brokers = admin.describeCluster().nodes().get().size();
-            return StepResult.ok("sign-in", who + " is signed in; brokers: " + brokers);
+            return StepResult.ok("sign-in", who + " is authenticated; brokers: " + brokers);
         } catch (ExecutionException | KafkaException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             return StepResult.wrong(
                     "sign-in",
-                    who + " cannot sign in: " + cause.getMessage(),
-                    "check the user, the password and the certificate in the file of --command-config; `taffrail user list` names the users");
+                    "authentication failed for " + who + ": " + cause.getMessage(),
+                    "Check the user name, password and certificate in the"
+                            + " --command-config file. `taffrail user list` shows the users.");
         }
     }
 
@@ -147,11 +152,12 @@ final class ConnectionSteps {
             return answer.data().brokers().isEmpty()
                     ? StepResult.wrong(
                             "metadata",
-                            "cluster " + answer.clusterId() + " lists no broker",
-                            "its brokers are all down, or have no listener of this name: see `taffrail broker list`")
+                            "cluster " + answer.clusterId() + " lists no brokers",
+                            "All brokers are down, or none has a listener with this"
+                                    + " name. See `taffrail broker list`.")
                     : StepResult.ok(
                             "metadata",
-                            "cluster %s has brokers: %d, topics: %d"
+                            "cluster %s, brokers: %d, topics: %d"
                                     .formatted(
                                             answer.clusterId(),
                                             answer.data().brokers().size(),
@@ -159,8 +165,9 @@ final class ConnectionSteps {
         } catch (IOException | RuntimeException e) {
             return StepResult.wrong(
                     "metadata",
-                    address + " does not say what the cluster is: " + e.getMessage(),
-                    "see that broker's log; where clients sign in, name the settings of one with --command-config or TAFFRAIL_CONFIG");
+                    "the metadata request to " + address + " failed: " + e.getMessage(),
+                    "Check that broker's log. If it requires authentication, specify a"
+                            + " client configuration with --command-config or TAFFRAIL_CONFIG.");
         }
     }
 
@@ -178,9 +185,10 @@ final class ConnectionSteps {
         try (Socket _ = told.connect()) {
             return StepResult.ok(step, "accepts connections at " + told);
         } catch (UnknownHostException e) {
-            return unreachable(step, told, "which is not a name that this machine knows");
+            return unreachable(step, told, "which cannot be resolved on this machine");
         } catch (IOException e) {
-            return unreachable(step, told, "which cannot be reached from here: " + e.getMessage());
+            return unreachable(
+                    step, told, "which is unreachable from this machine: " + e.getMessage());
         }
     }
 
@@ -188,9 +196,10 @@ final class ConnectionSteps {
         return StepResult.wrong(
                 step,
                 "advertises " + told + ", " + why,
-                "advertise a name that works from here: `taffrail up --advertise HOST:PORT`,"
-                        + " TAFFRAIL_ADVERTISE in the image of all in one, taffrail.broker.advertised-host"
-                        + " (TAFFRAIL_BROKER_ADVERTISEDHOST) of a broker; where neighbours know it by"
-                        + " another name, a further listener (docs/DEPLOY.md, Two names for one broker)");
+                "Advertise an address that this machine can reach: use `taffrail up"
+                        + " --advertise HOST:PORT`, TAFFRAIL_ADVERTISE for the all-in-one image,"
+                        + " or taffrail.broker.advertised-host (TAFFRAIL_BROKER_ADVERTISEDHOST)"
+                        + " for a broker. If clients in different networks need different"
+                        + " addresses, add a listener.");
     }
 }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "doctor",
         description =
-                "Find out why a client cannot connect: checks each step, and shows how to fix errors.",
+                "Diagnose connection problems step by step, and suggest a fix for each failure.",
         mixinStandardHelpOptions = true)
 public final class DoctorCommand implements Callable<Integer> {
 
@@ -32,8 +32,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Option(
             names = "--write",
-            description =
-                    "Also send one record and read it back, in a topic that is deleted again.")
+            description = "Also produce and consume one record, in a temporary topic.")
     private boolean write;
 
     private final List<StepResult> findings = new ArrayList<>();
@@ -52,9 +51,9 @@ public final class DoctorCommand implements Callable<Integer> {
         if (!write) {
             tell(
                     StepResult.skipped(
-                            "record", "none was sent: --write sends one and reads it back"));
+                            "record", "skipped; use --write to produce and consume a test record"));
         } else if (!isReachable) {
-            tell(StepResult.skipped("record", "none was sent, because of what is wrong above"));
+            tell(StepResult.skipped("record", "skipped because of the failures above"));
         } else {
             try (Admin admin = on.admin()) {
                 tell(RecordTrial.run(admin, on.properties()));

@@ -93,7 +93,7 @@ final class ListenerProbe {
             var in = new DataInputStream(socket.getInputStream());
             int length = in.readInt();
             if (length < Integer.BYTES || length > ANSWER_BYTES_MAX) {
-                throw new IOException("an answer of " + length + " bytes is none of Kafka's");
+                throw new IOException("invalid Kafka response size of " + length + " bytes");
             }
             return AbstractResponse.parseResponse(ByteBuffer.wrap(in.readNBytes(length)), header);
         }

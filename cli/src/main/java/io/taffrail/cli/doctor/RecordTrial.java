@@ -41,8 +41,9 @@ final class RecordTrial {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             return StepResult.wrong(
                     "record",
-                    "could not be written and read: " + cause.getMessage(),
-                    "if too few replicas are in sync, start the brokers that are missing: `taffrail broker list`");
+                    "produce and consume failed: " + cause.getMessage(),
+                    "If too few replicas are in sync, start the missing brokers. See"
+                            + " `taffrail broker list`.");
         }
     }
 
@@ -69,14 +70,14 @@ final class RecordTrial {
             while (System.nanoTime() - deadlineNs < 0) {
                 for (ConsumerRecord<String, String> record : consumer.poll(POLL)) {
                     if (topic.equals(record.value())) {
-                        return StepResult.ok("record", "was written and read back");
+                        return StepResult.ok("record", "produced and consumed");
                     }
                 }
             }
         }
         return StepResult.wrong(
                 "record",
-                "was written, and could not be read within " + TIMEOUT_MS / 1_000 + " s",
-                "see the log of the broker that leads, and `taffrail cluster health`");
+                "produced, but not consumed within " + TIMEOUT_MS / 1_000 + " s",
+                "Check the partition leader's log and `taffrail cluster health`.");
     }
 }

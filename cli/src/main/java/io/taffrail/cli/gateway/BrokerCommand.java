@@ -18,7 +18,8 @@ public final class BrokerCommand {
 
     @Command(
             name = "list",
-            description = "List brokers with their state, leaders, replicas and disk use.",
+            description =
+                    "List brokers with their state, leader and replica counts, and disk usage.",
             mixinStandardHelpOptions = true)
     int list(@Mixin GatewayClient gateway, @Mixin Output as) throws InterruptedException {
         List<Map<String, @Nullable Object>> brokers = new ArrayList<>();
@@ -68,15 +69,22 @@ public final class BrokerCommand {
 
     @Command(
             name = "drain",
-            description = "Move leadership away from a broker, and keep it away until --end.",
+            description =
+                    "Move partition leadership off a broker until the drain is ended with --end.",
             mixinStandardHelpOptions = true)
     int drain(
             @Mixin GatewayClient gateway,
             @Mixin Output as,
             @Parameters(paramLabel = "BROKER") int id,
-            @Option(names = "--end", description = "End the drain: the broker may be leader again.")
+            @Option(
+                            names = "--end",
+                            description =
+                                    "End the drain, so that the broker can become a leader again.")
                     boolean end,
-            @Option(names = "--dry-run", description = "Only show how many partitions it leads.")
+            @Option(
+                            names = "--dry-run",
+                            description =
+                                    "Show how many partitions the broker leads without changing anything.")
                     boolean dryRun)
             throws InterruptedException {
         String path = gateway.clusterPath() + "/brokers/" + id + "/drain";
@@ -108,17 +116,19 @@ public final class BrokerCommand {
 
     private static String sentence(int id, boolean end, boolean dryRun, int ledBefore, int ledNow) {
         if (end) {
-            return "broker %d %s lead again; it leads %d now"
-                    .formatted(id, dryRun ? "would be let" : "may", ledNow);
+            return "%2$s the drain of broker %1$d, which leads %3$d partitions"
+                    .formatted(id, dryRun ? "would end" : "ended", ledNow);
         }
         if (dryRun) {
-            return "would drain broker %d, which leads %d".formatted(id, ledBefore);
+            return "would drain broker %d, which leads %d partitions".formatted(id, ledBefore);
         }
-        return "broker %d leads %d, before %d%s"
+        return "broker %d leads %d partitions (previously %d)%s"
                 .formatted(
                         id,
                         ledNow,
                         ledBefore,
-                        ledNow == 0 ? "" : ": no other in-sync replica could lead the rest");
+                        ledNow == 0
+                                ? ""
+                                : ": the remaining partitions have no other in-sync replica");
     }
 }

@@ -23,7 +23,8 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "events",
         description =
-                "Show what happened: elections, nodes that started or stopped, changes and their authors.",
+                "Show cluster events: elections, node starts and stops, and changes"
+                        + " with their authors.",
         mixinStandardHelpOptions = true)
 public final class EventsCommand implements Callable<Integer> {
 
@@ -36,7 +37,8 @@ public final class EventsCommand implements Callable<Integer> {
     @Option(
             names = {"-n", "--count"},
             defaultValue = "20",
-            description = "How many of the newest, up to 1000 (default: ${DEFAULT-VALUE}).")
+            description =
+                    "The number of recent events to show, up to 1000 (default: ${DEFAULT-VALUE}).")
     private int count = 20;
 
     @Option(
@@ -44,18 +46,18 @@ public final class EventsCommand implements Callable<Integer> {
             defaultValue = "",
             paramLabel = "TYPE[,TYPE]",
             description =
-                    "Only these types: election, isr, node, config, topic, group, admin, quorum, or types"
-                            + " such as LEADER_CHANGED.")
+                    "Filter by category (election, isr, node, config, topic, group,"
+                            + " admin, quorum) or by type, such as LEADER_CHANGED.")
     private String type = "";
 
     @Option(
             names = {"-q", "--query"},
             defaultValue = "",
             paramLabel = "TEXT",
-            description = "Only events with this text in their subject, type or author.")
+            description = "Only events whose subject, type or author contains this text.")
     private String query = "";
 
-    @Option(names = "--follow", description = "Also print new events, until Ctrl-C.")
+    @Option(names = "--follow", description = "Keep printing new events until interrupted.")
     private boolean follow;
 
     @Override

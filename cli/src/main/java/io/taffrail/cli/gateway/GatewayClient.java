@@ -42,7 +42,8 @@ public final class GatewayClient {
             names = "--http",
             paramLabel = "URL",
             defaultValue = "${env:TAFFRAIL_HTTP:-" + USUAL + "}",
-            description = "A gateway's HTTP (default: $TAFFRAIL_HTTP, or ${DEFAULT-VALUE}).")
+            description =
+                    "The HTTP URL of a gateway (default: $TAFFRAIL_HTTP, or ${DEFAULT-VALUE}).")
     private String url = "";
 
     /** An address that does not come from the command line. */
@@ -185,7 +186,7 @@ public final class GatewayClient {
             return request;
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(
-                    "--http " + url + " is not an address: write it as http://HOST:PORT");
+                    "--http " + url + " is not a valid URL. Use http://HOST:PORT.");
         }
     }
 
@@ -210,16 +211,17 @@ public final class GatewayClient {
 
     private CommandFailure silence() {
         return new CommandFailure(
-                "nothing answers HTTP at "
+                "Cannot connect to a gateway at "
                         + url
-                        + ": start a gateway there, or name one with --http or TAFFRAIL_HTTP");
+                        + ". Start one, or specify its URL with --http or TAFFRAIL_HTTP.");
     }
 
     private static CommandFailure refusal(HttpRequest request, int status, String text) {
         JsonNode body = read(request, status, text);
         // Version 3 of the API uses another member for the message.
         String reason = body.path("detail").asString(body.path("message").asString(""));
-        return new CommandFailure(reason.isEmpty() ? request.uri() + " answers " + status : reason);
+        return new CommandFailure(
+                reason.isEmpty() ? request.uri() + " returned status " + status + "." : reason);
     }
 
     private static JsonNode read(HttpRequest request, int status, String body) {
@@ -231,9 +233,10 @@ public final class GatewayClient {
         } catch (JacksonException e) {
             throw new CommandFailure(
                     request.uri()
-                            + " answers "
+                            + " returned status "
                             + status
-                            + ", and not in JSON: it is not a gateway of Taffrail; name one with --http or TAFFRAIL_HTTP");
+                            + " without a JSON body, so it is not a Taffrail gateway. Specify"
+                            + " one with --http or TAFFRAIL_HTTP.");
         }
     }
 }

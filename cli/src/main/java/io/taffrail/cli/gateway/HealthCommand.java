@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 /** {@code taffrail cluster health}: the state of the cluster in a sentence, and as an exit code. */
 @Command(
         name = "health",
-        description = "Show the health of the cluster; the exit code is 1 when there is a problem.",
+        description = "Show the cluster's health. Exits with status 1 if there is a problem.",
         mixinStandardHelpOptions = true)
 public final class HealthCommand implements Callable<Integer> {
 
@@ -26,8 +26,8 @@ public final class HealthCommand implements Callable<Integer> {
     @Option(
             names = "--only-bad",
             description =
-                    "Ignore warnings, such as a broker that is down: the exit code is 1 only when"
-                            + " something cannot be written, read or changed.")
+                    "Ignore warnings, such as a broker that is down. Exit with status"
+                            + " 1 only if reads, writes or metadata changes are unavailable.")
     private boolean onlyBad;
 
     @Override

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 /** {@code taffrail cluster info}: which cluster this is, and its nodes. */
 @Command(
         name = "info",
-        description = "Show the cluster's id and all of its nodes.",
+        description = "Show the cluster id and all nodes.",
         mixinStandardHelpOptions = true)
 public final class InfoCommand implements Callable<Integer> {
 

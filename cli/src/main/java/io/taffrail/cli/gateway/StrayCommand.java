@@ -18,7 +18,7 @@ public final class StrayCommand {
 
     @Command(
             name = "list",
-            description = "List the directories on brokers that are not the log of a replica.",
+            description = "List the log directories on brokers that belong to no replica.",
             mixinStandardHelpOptions = true)
     int list(@Mixin GatewayClient gateway, @Mixin Output as) throws InterruptedException {
         JsonNode list = gateway.send("GET", gateway.clusterPath() + "/stray-logs", null);
@@ -34,9 +34,9 @@ public final class StrayCommand {
         JsonNode unavailable = list.path("unavailable_broker_ids");
         if (!unavailable.isEmpty()) {
             throw new CommandFailure(
-                    "The list lacks the unavailable brokers "
+                    "The list is incomplete, because brokers "
                             + unavailable
-                            + ". See `taffrail cluster health`.");
+                            + " are unavailable. See `taffrail cluster health`.");
         }
         return 0;
     }
@@ -44,8 +44,9 @@ public final class StrayCommand {
     @Command(
             name = "adopt",
             description =
-                    "Make a stray log the log of a partition without records, or with only --topic, one"
-                            + " log for each partition. Creates the topic if it does not exist.",
+                    "Restore a stray log as the log of an empty partition. With only"
+                            + " --topic, restore one log for each partition. Creates the topic"
+                            + " if it does not exist.",
             mixinStandardHelpOptions = true)
     int adopt(
             @Mixin GatewayClient gateway,
@@ -56,14 +57,19 @@ public final class StrayCommand {
             @Option(
                             names = "--topic",
                             paramLabel = "TOPIC",
-                            description = "Default: the topic in the directory's name.")
+                            description =
+                                    "The target topic (default: the topic in the directory's name).")
                     @Nullable String topic,
             @Option(
                             names = {"-p", "--partition"},
                             paramLabel = "P",
-                            description = "Default: the partition in the directory's name.")
+                            description =
+                                    "The target partition (default: the partition in the"
+                                            + " directory's name).")
                     @Nullable Integer partition,
-            @Option(names = "--dry-run", description = "Only show what would be adopted.")
+            @Option(
+                            names = "--dry-run",
+                            description = "Show what would be adopted without adopting it.")
                     boolean dryRun)
             throws InterruptedException {
         var selection = new LinkedHashMap<String, @Nullable Object>();
@@ -116,7 +122,9 @@ public final class StrayCommand {
             @Mixin Output as,
             @Parameters(index = "0", paramLabel = "BROKER") int broker,
             @Parameters(index = "1", paramLabel = "PATH") String path,
-            @Option(names = "--dry-run", description = "Only show what would be deleted.")
+            @Option(
+                            names = "--dry-run",
+                            description = "Show what would be deleted without deleting it.")
                     boolean dryRun)
             throws InterruptedException {
         JsonNode log =

@@ -22,7 +22,8 @@ public final class TransactionCommand {
     @Command(
             name = "list",
             description =
-                    "List the latest transaction of each transactional id, or what is open in a topic.",
+                    "List the latest transaction of each transactional id, or the open"
+                            + " transactions in a topic.",
             mixinStandardHelpOptions = true)
     int list(
             @Mixin GatewayClient gateway,
@@ -31,31 +32,35 @@ public final class TransactionCommand {
                             names = "--state",
                             paramLabel = "STATE",
                             description =
-                                    "Only these: open, or ongoing, prepare_commit, prepare_abort,"
-                                            + " complete_commit, complete_abort, empty.")
+                                    "Filter by state: open, ongoing, prepare_commit,"
+                                            + " prepare_abort, complete_commit, complete_abort"
+                                            + " or empty.")
                     @Nullable String state,
             @Option(
                             names = "--older-than",
                             paramLabel = "DURATION",
-                            description = "Only those that are open for longer, such as 10m.")
+                            description =
+                                    "Only transactions that have been open for longer than"
+                                            + " this, such as 10m.")
                     @Nullable String olderThan,
             @Option(
                             names = "--id",
                             paramLabel = "REGEX",
-                            description = "Only transactional ids that match as a whole.")
+                            description =
+                                    "Only transactional ids that match this regular expression in full.")
                     @Nullable String id,
             @Option(
                             names = "--topic",
                             description =
-                                    "What is open in this topic, also transactions that no"
-                                            + " coordinator knows of.")
+                                    "List the open transactions in this topic,"
+                                            + " including hanging ones that no coordinator"
+                                            + " tracks.")
                     @Nullable String topic)
             throws InterruptedException {
         if (topic != null) {
             if (state != null || olderThan != null || id != null) {
                 throw new CommandFailure(
-                        "--topic lists all that is open there: leave out --state, --older-than and"
-                                + " --id");
+                        "--topic cannot be combined with --state, --older-than or --id.");
             }
             return listOpen(gateway, as, topic);
         }
@@ -164,7 +169,7 @@ public final class TransactionCommand {
                                         each.path("last_record_at").asString(""),
                                         each.path("producer_id").asString(""),
                                         each.path("is_hanging").asBoolean(false)
-                                                ? "none: it hangs"
+                                                ? "none (hanging)"
                                                 : orDash(each.path("transactional_id"))))
                         .toList());
         return 0;
@@ -233,31 +238,33 @@ public final class TransactionCommand {
     @Command(
             name = "abort",
             description =
-                    "Abort the open transaction of a transactional id, or one that hangs in a"
-                            + " partition.",
+                    "Abort the open transaction of a transactional id, or a hanging"
+                            + " transaction in a partition.",
             mixinStandardHelpOptions = true)
     int abort(
             @Mixin GatewayClient gateway,
             @Mixin Output as,
             @Parameters(paramLabel = "ID", arity = "0..1") @Nullable String id,
-            @Option(names = "--topic", description = "Of a transaction that hangs.")
+            @Option(names = "--topic", description = "The topic of a hanging transaction.")
                     @Nullable String topic,
             @Option(
                             names = {"-p", "--partition"},
-                            description = "Of a transaction that hangs.")
+                            description = "The partition of a hanging transaction.")
                     @Nullable Integer partition,
-            @Option(names = "--producer", description = "The producer id of one that hangs.")
+            @Option(names = "--producer", description = "The producer id of a hanging transaction.")
                     @Nullable Long producer,
-            @Option(names = "--dry-run", description = "Only show what would be aborted.")
+            @Option(
+                            names = "--dry-run",
+                            description = "Show what would be aborted without aborting it.")
                     boolean dryRun)
             throws InterruptedException {
         boolean isHanging = topic != null && partition != null && producer != null;
         boolean isNamed = id != null && topic == null && partition == null && producer == null;
         if (!isHanging && !isNamed || isHanging && id != null) {
             throw new CommandFailure(
-                    "name a transactional id, or for a transaction that hangs --topic, --partition"
-                            + " and --producer, as `taffrail transaction list --topic TOPIC` shows"
-                            + " them");
+                    "Specify a transactional id, or --topic, --partition and"
+                            + " --producer for a hanging transaction. `taffrail transaction list"
+                            + " --topic TOPIC` shows these values.");
         }
         String what =
                 isHanging
@@ -297,10 +304,11 @@ public final class TransactionCommand {
         JsonNode found = gateway.get(path);
         if (!found.path("age_ms").isNumber()) {
             throw new CommandFailure(
-                    "transactional id "
+                    "Transactional id "
                             + id
-                            + " has no open transaction: its last one is "
-                            + state(found));
+                            + " has no open transaction. The state of its last transaction is "
+                            + state(found)
+                            + ".");
         }
     }
 
@@ -329,6 +337,7 @@ public final class TransactionCommand {
                 return;
             }
         }
-        throw new CommandFailure(what + " does not hang, or is over");
+        throw new CommandFailure(
+                "Cannot abort " + what + ": it is not hanging, or has already ended.");
     }
 }

@@ -58,7 +58,8 @@ public final class NodeLabel {
         HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
         if (response.statusCode() != 200) {
             throw new IOException(
-                    "%s answers %d to GET %s: the service account needs the verb get on nodes, or set rack.enabled=false"
+                    ("%s returned status %d for GET %s. Grant the service account the"
+                                    + " get verb on nodes, or set rack.enabled=false.")
                             .formatted(api, response.statusCode(), request.uri().getPath()));
         }
         return find(response.body(), label);
@@ -98,7 +99,8 @@ public final class NodeLabel {
     private static String environment(String name) throws IOException {
         String value = System.getenv(name);
         if (value == null || value.isEmpty()) {
-            throw new IOException(name + " is not set: node-label is for pods of the Helm chart");
+            throw new IOException(
+                    name + " is not set. node-label runs only in pods of the Helm chart.");
         }
         return value;
     }
@@ -124,7 +126,7 @@ public final class NodeLabel {
             Files.writeString(Path.of(arguments[1]), value == null ? "" : value);
             System.out.println(
                     value == null
-                            ? "node %s has no label %s: it counts as being in no rack"
+                            ? "node %s has no label %s, so no rack is set"
                                     .formatted(node, arguments[0])
                             : "node %s has %s=%s".formatted(node, arguments[0], value));
         } catch (IOException e) {

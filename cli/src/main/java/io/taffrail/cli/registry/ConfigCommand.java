@@ -18,10 +18,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "config",
         description = {
-            "Show or change the compatibility of a subject, or of all that have none of their own.",
-            "BACKWARD: a new schema reads old records. FORWARD: an old schema reads new records."
-                    + " FULL: both. NONE: no check. With _TRANSITIVE all versions count, and"
-                    + " otherwise the latest."
+            "Show or change the compatibility level of a subject, or the registry's"
+                    + " default level.",
+            "BACKWARD: the new schema can read old records. FORWARD: the old schema"
+                    + " can read new records. FULL: both. NONE: no check. The _TRANSITIVE levels"
+                    + " check against all versions instead of only the latest."
         },
         mixinStandardHelpOptions = true)
 final class ConfigCommand implements Callable<Integer> {
@@ -46,10 +47,11 @@ final class ConfigCommand implements Callable<Integer> {
             arity = "0..2",
             hideParamSyntax = true,
             description =
-                    "The level default removes the setting. A level alone is for all subjects.")
+                    "The level 'default' removes the override. A level without a"
+                            + " subject sets the registry's default.")
     private List<String> words = new ArrayList<>();
 
-    @Option(names = "--dry-run", description = "Only show what would change.")
+    @Option(names = "--dry-run", description = "Show the change without applying it.")
     private boolean dryRun;
 
     @Override
@@ -59,7 +61,13 @@ final class ConfigCommand implements Callable<Integer> {
         String wanted = words.size() == 2 || isForAll && !words.isEmpty() ? words.getLast() : null;
         if (wanted != null && !isLevel(wanted)) {
             throw new CommandFailure(
-                    wanted + " is no level: use " + String.join(", ", LEVELS) + " or " + DEFAULT);
+                    "Unknown compatibility level "
+                            + wanted
+                            + ". Use "
+                            + String.join(", ", LEVELS)
+                            + " or "
+                            + DEFAULT
+                            + ".");
         }
         var registry = new RegistryClient(gateway);
         String before = registry.level(subject);

@@ -18,8 +18,8 @@ import tools.jackson.databind.JsonNode;
         name = "delete",
         description = {
             "Delete a subject, or one version of it.",
-            "Its records can still be read, since they find their schema by its id. With"
-                    + " --permanent, which comes second, that ends."
+            "After a soft delete, records remain readable because their schema id"
+                    + " still resolves. A second delete with --permanent removes the schema."
         })
 final class DeleteCommand implements Callable<Integer> {
 
@@ -30,13 +30,18 @@ final class DeleteCommand implements Callable<Integer> {
     @Parameters(paramLabel = "SUBJECT")
     private String subject = "";
 
-    @Option(names = "--version", paramLabel = "N", description = "Only this one (default: all).")
+    @Option(
+            names = "--version",
+            paramLabel = "N",
+            description = "Delete only this version (default: all).")
     private @Nullable Integer version;
 
-    @Option(names = "--permanent", description = "For good, after it was deleted without this.")
+    @Option(
+            names = "--permanent",
+            description = "Permanently delete a subject or version that is already soft-deleted.")
     private boolean permanent;
 
-    @Option(names = "--dry-run", description = "Only show what would be deleted.")
+    @Option(names = "--dry-run", description = "Show what would be deleted without deleting it.")
     private boolean dryRun;
 
     @Override
@@ -50,12 +55,13 @@ final class DeleteCommand implements Callable<Integer> {
         if (!as.isJson()) {
             System.out.println(
                     permanent
-                            ? "records with the id "
+                            ? "records with schema id "
                                     + RegistryClient.numbers(ids)
-                                    + " lose their schema, unless another subject has it"
-                            : "records with the id "
+                                    + " can no longer be decoded, unless another subject uses"
+                                    + " the same schema"
+                            : "records with schema id "
                                     + RegistryClient.numbers(ids)
-                                    + " can still be read");
+                                    + " remain readable");
         }
         if (!dryRun) {
             registry.delete(subject, version, permanent);
@@ -83,7 +89,7 @@ final class DeleteCommand implements Callable<Integer> {
             List<String> users = registry.usersOf(subject, each.asInt());
             if (!users.isEmpty()) {
                 throw new CommandFailure(
-                        "%s version %s is used by %s: delete that first"
+                        "%s version %s is referenced by %s. Delete the referencing schemas first."
                                 .formatted(subject, each.asString(), String.join(", ", users)));
             }
         }
@@ -96,24 +102,27 @@ final class DeleteCommand implements Callable<Integer> {
                         .toList();
         if (named.isEmpty()) {
             throw new CommandFailure(
-                    subject
+                    "Subject "
+                            + subject
                             + " has no version "
                             + version
-                            + ": it has "
+                            + ". Its versions are "
                             + RegistryClient.numbers(
-                                    versions.stream().map(each -> each.path("version")).toList()));
+                                    versions.stream().map(each -> each.path("version")).toList())
+                            + ".");
         }
         List<JsonNode> present =
                 named.stream().filter(each -> !each.path("deleted").asBoolean(false)).toList();
         if (permanent && !present.isEmpty()) {
             throw new CommandFailure(
-                    "%s is still in use: delete it without --permanent first, and with it when no record needs it any more"
+                    ("%s is not soft-deleted. Delete it without --permanent first, and"
+                                    + " permanently once no record uses it.")
                             .formatted(
                                     version == null ? subject : subject + " version " + version));
         }
         if (!permanent && present.isEmpty()) {
             throw new CommandFailure(
-                    "%s is deleted already: --permanent deletes it for good"
+                    "%s is already soft-deleted. Use --permanent to delete it permanently."
                             .formatted(
                                     version == null ? subject : subject + " version " + version));
         }

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 /** {@code taffrail schema describe}: a subject with its versions, and one of them in full. */
 @Command(
         name = "describe",
-        description = "Show a subject's versions, what uses them, and the text of one.")
+        description = "Show a subject's versions, and one version's schema and references.")
 final class DescribeCommand implements Callable<Integer> {
 
     @Mixin HelpOption help = new HelpOption();
@@ -32,7 +32,7 @@ final class DescribeCommand implements Callable<Integer> {
     @Option(
             names = "--version",
             paramLabel = "N",
-            description = "Whose text to show (default: the latest).")
+            description = "The version to show (default: latest).")
     private @Nullable Integer version;
 
     @Override
@@ -91,12 +91,14 @@ final class DescribeCommand implements Callable<Integer> {
         }
         if (latest == null && version != null) {
             throw new CommandFailure(
-                    subject
+                    "Subject "
+                            + subject
                             + " has no version "
                             + version
-                            + ": it has "
+                            + ". Its versions are "
                             + RegistryClient.numbers(
-                                    versions.stream().map(each -> each.path("version")).toList()));
+                                    versions.stream().map(each -> each.path("version")).toList())
+                            + ".");
         }
         return latest == null ? versions.getLast() : latest;
     }

@@ -13,9 +13,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** {@code taffrail schema get}: the text and nothing else, for a file or a pipe. */
-@Command(
-        name = "get",
-        description = "Print the text of a schema, by its subject or by the id that records carry.")
+@Command(name = "get", description = "Print a schema, selected by subject or by schema id.")
 final class GetCommand implements Callable<Integer> {
 
     @Mixin HelpOption help = new HelpOption();
@@ -28,17 +26,18 @@ final class GetCommand implements Callable<Integer> {
     @Option(
             names = "--version",
             paramLabel = "N",
-            description = "Of the subject (default: latest).")
+            description = "The subject's version (default: latest).")
     private @Nullable Integer version;
 
-    @Option(names = "--id", paramLabel = "N", description = "In place of a subject.")
+    @Option(names = "--id", paramLabel = "N", description = "The schema id, instead of a subject.")
     private @Nullable Integer id;
 
     @Override
     public Integer call() throws InterruptedException {
         if (subject == null == (id == null) || id != null && version != null) {
             throw new CommandFailure(
-                    "name a subject, with --version for an older schema, or an id with --id");
+                    "Specify either a subject, optionally with --version, or a schema"
+                            + " id with --id.");
         }
         var registry = new RegistryClient(gateway);
         JsonNode schema =

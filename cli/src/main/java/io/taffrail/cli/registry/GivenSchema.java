@@ -16,25 +16,28 @@ import tools.jackson.databind.json.JsonMapper;
 /** A subject, and the schema that is meant for it; mixed into the commands that send one. */
 final class GivenSchema {
 
-    @Parameters(index = "0", paramLabel = "SUBJECT", description = "Such as orders-value.")
+    @Parameters(
+            index = "0",
+            paramLabel = "SUBJECT",
+            description = "The subject, such as orders-value.")
     private String subject = "";
 
     @Parameters(
             index = "1",
             paramLabel = "FILE",
-            description = "The file with the schema, or - for standard input.")
+            description = "The schema file, or - for standard input.")
     private String file = "";
 
     @Option(
             names = "--type",
             paramLabel = "avro|json|protobuf",
-            description = "What it is written in (default: as the file's name or content says).")
+            description = "The schema type (default: detected from the file's name or content).")
     private @Nullable String type;
 
     @Option(
             names = "--reference",
             paramLabel = "NAME=SUBJECT:VERSION",
-            description = "A registered schema that it uses by that name; may be repeated.")
+            description = "A reference to a registered schema. Repeatable.")
     private List<String> references = new ArrayList<>();
 
     String subject() {
@@ -84,10 +87,9 @@ final class GivenSchema {
         String version = text.substring(colon + 1);
         if (equals < 1 || colon < equals + 2 || !version.matches("[1-9]\\d{0,8}")) {
             throw new CommandFailure(
-                    "--reference "
+                    "Invalid --reference "
                             + text
-                            + " is not understood: write NAME=SUBJECT:VERSION, such as"
-                            + " io.example.Address=address-value:1");
+                            + ". Use NAME=SUBJECT:VERSION, such as io.example.Address=address-value:1.");
         }
         return Map.of(
                 "name",

@@ -22,7 +22,7 @@ final class Language {
     static SchemaType named(String name) {
         SchemaType type = SchemaType.parse(name);
         if (type == null || name.isBlank()) {
-            throw new CommandFailure("--type " + name + " is not avro, json or protobuf");
+            throw new CommandFailure("Unknown --type " + name + ". Use avro, json or protobuf.");
         }
         return type;
     }

@@ -48,7 +48,9 @@ final class RegistryClient {
 
     static CommandFailure unknown(String subject) {
         return new CommandFailure(
-                "there is no subject " + subject + ": `taffrail schema list` shows what there is");
+                "Subject "
+                        + subject
+                        + " does not exist. List the subjects with `taffrail schema list`.");
     }
 
     /**
@@ -63,7 +65,13 @@ final class RegistryClient {
         }
         JsonNode others = gateway.lookUp("GET", path, null).orElseThrow(() -> unknown(subject));
         throw new CommandFailure(
-                subject + " has no version " + version + ": it has " + numbers(list(others)));
+                "Subject "
+                        + subject
+                        + " has no version "
+                        + version
+                        + ". Its versions are "
+                        + numbers(list(others))
+                        + ".");
     }
 
     static String numbers(List<JsonNode> numbers) {
@@ -74,9 +82,10 @@ final class RegistryClient {
         return gateway.lookUp("GET", "/schemas/ids/" + id, null)
                 .orElseThrow(() ->
                         new CommandFailure(
-                                "there is no schema with id "
+                                "Schema id "
                                         + id
-                                        + ": `taffrail schema list` shows the latest ones"));
+                                        + " does not exist. List the latest schemas with"
+                                        + " `taffrail schema list`."));
     }
 
     /** The schemas that refer to that version, as {@code customer-value version 1}. */

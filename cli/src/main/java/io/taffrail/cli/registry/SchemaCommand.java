@@ -29,14 +29,12 @@ public final class SchemaCommand {
 
     @Command(
             name = "list",
-            description = "List subjects with their latest schema and their compatibility.",
+            description = "List subjects with their latest schema and compatibility level.",
             mixinStandardHelpOptions = true)
     int list(
             @Mixin GatewayClient gateway,
             @Mixin Output as,
-            @Option(
-                            names = "--deleted",
-                            description = "Also subjects that are deleted, but not permanently.")
+            @Option(names = "--deleted", description = "Include soft-deleted subjects.")
                     boolean deleted)
             throws InterruptedException {
         List<JsonNode> subjects = new RegistryClient(gateway).subjects(deleted);
@@ -87,8 +85,8 @@ public final class SchemaCommand {
     @Command(
             name = "check",
             description =
-                    "Find out whether a schema could be registered, and why not. Ends with 1 when it"
-                            + " would be refused.",
+                    "Check whether a schema can be registered. Prints the reasons and"
+                            + " exits with status 1 if it would be rejected.",
             mixinStandardHelpOptions = true)
     int check(@Mixin GatewayClient gateway, @Mixin Output as, @Mixin GivenSchema given)
             throws IOException, InterruptedException {
@@ -108,7 +106,7 @@ public final class SchemaCommand {
     }
 
     private static String registered(Verdict verdict, JsonNode known) {
-        return "%s has this schema already: version %s, id %s"
+        return "%s already has this schema: version %s, id %s"
                 .formatted(
                         verdict.subject(),
                         known.path("version").asString(""),
@@ -123,7 +121,7 @@ public final class SchemaCommand {
             @Mixin GatewayClient gateway,
             @Mixin Output as,
             @Mixin GivenSchema given,
-            @Option(names = "--dry-run", description = "Only check whether it could be done.")
+            @Option(names = "--dry-run", description = "Check the schema without registering it.")
                     boolean dryRun)
             throws IOException, InterruptedException {
         var registry = new RegistryClient(gateway);
@@ -165,7 +163,7 @@ public final class SchemaCommand {
     @Command(
             name = "infer",
             description =
-                    "Suggest a schema that the last records of a topic fit. Registers nothing.",
+                    "Infer a schema from the latest records of a topic, without registering it.",
             mixinStandardHelpOptions = true)
     int infer(
             @Mixin GatewayClient gateway,
@@ -175,8 +173,7 @@ public final class SchemaCommand {
                             names = "--type",
                             paramLabel = "avro|json",
                             description =
-                                    "What it is written in (default: Avro, where the records allow"
-                                            + " it).")
+                                    "The schema type (default: Avro, if the records allow it).")
                     @Nullable String type)
             throws InterruptedException {
         String query = type == null ? "" : "?type=" + Language.named(type);
@@ -193,7 +190,7 @@ public final class SchemaCommand {
         System.out.println(SchemaText.readable(found.path("schema").asString("")));
         // The schema alone goes to a file or a pipe.
         System.err.println(
-                "%s, from %s records of %s"
+                "%s, inferred from %s records of %s"
                         .formatted(
                                 RegistryClient.type(found),
                                 found.path("records").asString("0"),

@@ -51,21 +51,21 @@ final class SchemaText {
         } else {
             Path path = Path.of(file);
             if (Files.isDirectory(path)) {
-                throw new CommandFailure(file + " is a folder: name the file with the schema");
+                throw new CommandFailure(file + " is a directory. Specify the schema file.");
             }
             if (!Files.exists(path)) {
                 throw new CommandFailure(
-                        "there is no file "
+                        "File "
                                 + file
-                                + ": name one with a schema, or - for standard input");
+                                + " does not exist. Specify a schema file, or - for standard input.");
             }
             bytes = Files.readAllBytes(path);
         }
         String text = decode(file, bytes);
         if (text.isBlank()) {
             throw new CommandFailure(
-                    (file.equals(STANDARD_INPUT) ? "standard input" : file)
-                            + " is empty: a schema was expected");
+                    (file.equals(STANDARD_INPUT) ? "Standard input" : file)
+                            + " is empty. Expected a schema.");
         }
         return text;
     }
@@ -86,10 +86,9 @@ final class SchemaText {
         } catch (CharacterCodingException e) {
             throw new CommandFailure(
                     file
-                            + " is not "
+                            + " is not valid "
                             + charset
-                            + ": convert it, as with `iconv -f latin1 -t utf-8`, or name a file"
-                            + " with a schema");
+                            + ". Convert it, for example with `iconv -f latin1 -t utf-8`.");
         }
     }
 

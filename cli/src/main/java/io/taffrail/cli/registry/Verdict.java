@@ -43,7 +43,7 @@ record Verdict(
         }
         String mode = registry.mode(subject);
         if (!mode.equals(WRITABLE)) {
-            reasons.add("its mode is " + mode + ", in which it takes no new schema");
+            reasons.add("the subject's mode is " + mode + ", which does not allow new schemas");
         }
         return new Verdict(subject, level, known, reasons, against);
     }
@@ -57,11 +57,11 @@ record Verdict(
         String compared =
                 against == null
                         ? ""
-                        : ": its compatibility is "
+                        : ": its compatibility level is "
                                 + level
-                                + ", and this schema does not go with version "
+                                + ", and the schema is incompatible with version "
                                 + against;
-        return subject + " refuses this schema" + compared + "\n- " + String.join("\n- ", reasons);
+        return subject + " rejects this schema" + compared + "\n- " + String.join("\n- ", reasons);
     }
 
     Map<String, @Nullable Object> json() {

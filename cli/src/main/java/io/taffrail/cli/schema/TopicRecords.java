@@ -59,7 +59,7 @@ public record TopicRecords(Optional<Numbered> keys, Optional<Numbered> values) {
             return record;
         } catch (Misfit e) {
             throw new CommandFailure(
-                    what + " does not fit schema " + with.id() + ": " + e.getMessage());
+                    what + " does not match schema " + with.id() + ": " + e.getMessage());
         }
     }
 }

@@ -42,7 +42,7 @@ final class FirstUser {
         try {
             return new ScramFormatter(mechanism).generateCredential(password, ITERATIONS);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java cannot compute " + mechanism, e);
+            throw new IllegalStateException("This Java runtime does not support " + mechanism, e);
         }
     }
 

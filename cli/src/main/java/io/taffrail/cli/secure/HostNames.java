@@ -23,7 +23,7 @@ final class HostNames {
         for (String name : given) {
             if (!isAddress(name) && !name.matches(NAME)) {
                 throw new CommandFailure(
-                        "--host '%s' is neither a host name nor an address: write it without scheme and port"
+                        "--host '%s' is not a host name or IP address. Omit the scheme and port."
                                 .formatted(name));
             }
             names.add(name);

@@ -70,7 +70,7 @@ record NodeCertificate(String authority, String authorityKey, String node) {
                             + pem(keys.getCertificate("node"))
                             + pem(keys.getCertificate("ca")));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the new certificates cannot be read", e);
+            throw new IllegalStateException("Cannot read the generated certificates.", e);
         } finally {
             Files.deleteIfExists(store);
         }
@@ -96,7 +96,7 @@ record NodeCertificate(String authority, String authorityKey, String node) {
         process.getOutputStream().close();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
-            throw new CommandFailure("keytool cannot make a certificate: " + said.strip());
+            throw new CommandFailure("keytool failed to generate a certificate: " + said.strip());
         }
     }
 

@@ -17,9 +17,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "secure",
         description = {
-            "Make certificates and a first administrator for a node.",
-            "From the next `taffrail up` with that folder on, all connections are encrypted,"
-                    + " and everybody signs in."
+            "Generate certificates and an initial administrator for a node.",
+            "From the next `taffrail up` with that data directory, all connections use"
+                    + " TLS and all clients must authenticate."
         })
 public final class SecureCommand implements Callable<Integer> {
 
@@ -27,25 +27,25 @@ public final class SecureCommand implements Callable<Integer> {
             names = "--data",
             paramLabel = "DIR",
             defaultValue = "data",
-            description = "The folder of the node's data (default: ${DEFAULT-VALUE}).")
+            description = "The node's data directory (default: ${DEFAULT-VALUE}).")
     private Path data = Path.of("data");
 
     @Option(
             names = "--admin",
             paramLabel = "NAME",
             defaultValue = "admin",
-            description = "The first user, who may do everything (default: ${DEFAULT-VALUE}).")
+            description = "The name of the initial super user (default: ${DEFAULT-VALUE}).")
     private String admin = "admin";
 
     @Option(
             names = "--host",
             paramLabel = "NAME",
             description =
-                    "A name or address by which clients reach the node, beside localhost and this"
-                            + " machine's name; several are possible.")
+                    "A host name or IP address to add to the certificate, which always"
+                            + " includes localhost and this machine's name. Repeatable.")
     private List<String> hosts = new ArrayList<>();
 
-    @Option(names = "--dry-run", description = "Only check whether it can be done.")
+    @Option(names = "--dry-run", description = "Validate the options without writing any files.")
     private boolean dryRun;
 
     @Mixin private Output as = new Output();
@@ -54,7 +54,8 @@ public final class SecureCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         if (!admin.matches("[A-Za-z0-9._@-]{1,100}")) {
             throw new CommandFailure(
-                    "--admin '%s' is not a name for a user: use up to 100 letters, digits and . _ @ -"
+                    ("--admin '%s' is not a valid user name. Use up to 100 letters,"
+                                    + " digits and . _ @ -")
                             .formatted(admin));
         }
         var folder = new SecuredFolder(data.toAbsolutePath().normalize());

@@ -35,7 +35,9 @@ final class SecuredFolder {
         for (String name : List.of(SETTINGS, OF_NODE, OF_CLIENTS)) {
             if (Files.exists(data.resolve(name))) {
                 throw new CommandFailure(
-                        "%s is there: this folder is secured already. `taffrail user set-password NAME` adds a user; to begin anew, move %s, %s and %s away"
+                        ("%s exists, so this directory is already secured. To add a"
+                                        + " user, run `taffrail user set-password NAME`. To start over,"
+                                        + " move %s, %s and %s elsewhere.")
                                 .formatted(data.resolve(name), SETTINGS, OF_NODE, OF_CLIENTS));
             }
         }
@@ -85,8 +87,8 @@ final class SecuredFolder {
     private String settings(String admin) {
         Path files = data.resolve(OF_NODE);
         return """
-        # Written by `taffrail secure`. `taffrail up` reads this file when it lies in the folder of its data;
-        # variables and options go before it, and a file of --config comes after it. docs/SECURITY.md explains it.
+        # Written by `taffrail secure`. `taffrail up` reads this file from its data directory.
+        # Environment variables and options override it, and it overrides a --config file.
         inter.broker.listener.name=KAFKA
         listener.security.protocol.map=KAFKA:SASL_SSL,CONTROLLER:SASL_SSL
         sasl.enabled.mechanisms=SCRAM-SHA-512,SCRAM-SHA-256,PLAIN
@@ -108,7 +110,7 @@ final class SecuredFolder {
     /** With the trusted certificate in it, so that the file works wherever it is copied to. */
     private static String forClients(String admin, String password, String authority) {
         return """
-        # For Kafka's clients and tools (--command-config, --producer.config …) and for `taffrail`.
+        # For Kafka clients and tools (--command-config, --producer.config …) and for `taffrail`.
         security.protocol=SASL_SSL
         sasl.mechanism=SCRAM-SHA-512
         sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="%s" password="%s";
@@ -126,7 +128,7 @@ final class SecuredFolder {
     String instructions(String admin, String password, String host) {
         Path clients = data.resolve(OF_CLIENTS);
         return """
-        %1$s is secured. From the next `taffrail up --data %1$s` on, everybody signs in.
+        %1$s is secured. From the next `taffrail up --data %1$s` on, all clients must authenticate.
 
         user      %2$s
         password  %3$s   (not shown again; also in %4$s/client.properties)
@@ -135,7 +137,7 @@ final class SecuredFolder {
         HTTP      curl --cacert %4$s/ca.pem -u %2$s https://%5$s:8080/v3/clusters
         taffrail  export TAFFRAIL_CONFIG=%4$s/client.properties
 
-        Give %4$s/ca.pem to everybody who connects, and keep the rest to yourself.
+        Distribute %4$s/ca.pem to all clients. Keep the other files private.
         """
                 .formatted(data, admin, password, clients, host);
     }

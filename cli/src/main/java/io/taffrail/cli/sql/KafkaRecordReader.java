@@ -63,7 +63,8 @@ final class KafkaRecordReader implements RecordReader {
                 lastNewsNs = System.nanoTime();
             } else if (System.nanoTime() - lastNewsNs > SILENCE_MAX.toNanos()) {
                 throw new CommandFailure(
-                        "%s has sent nothing for %d s: `taffrail topic describe %s` shows whether it has a leader"
+                        ("No data from %s for %d s. Check whether it has a leader with"
+                                        + " `taffrail topic describe %s`.")
                                 .formatted(
                                         now.partition(),
                                         SILENCE_MAX.toSeconds(),

@@ -78,10 +78,10 @@ public final class KafkaTopics implements Topics {
             } catch (ExecutionException e) {
                 throw e.getCause() instanceof KafkaException reason
                         ? reason
-                        : new CommandFailure("the topics cannot be listed: " + e.getCause());
+                        : new CommandFailure("Cannot list the topics: " + e.getCause());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new CommandFailure("interrupted while the topics were listed");
+                throw new CommandFailure("Interrupted while listing the topics.");
             }
             names = known;
         }
@@ -101,7 +101,8 @@ public final class KafkaTopics implements Topics {
                     bounds.recordsMax() == 0 ? all : OffsetRange.newest(all, bounds.recordsMax());
             if (OffsetRange.records(read) < OffsetRange.records(all)) {
                 notes.accept(
-                        "reads the newest %,d of %,d records of %s: --max-records 0 reads all"
+                        ("Reading the newest %,d of %,d records of %s. Use"
+                                        + " --max-records 0 to read all.")
                                 .formatted(
                                         OffsetRange.records(read),
                                         OffsetRange.records(all),

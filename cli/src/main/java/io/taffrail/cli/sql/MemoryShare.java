@@ -31,7 +31,7 @@ public final class MemoryShare {
         long all = given == null ? Math.max(needed, machineBytes / OF_MACHINE) : bytes(given);
         if (all < needed) {
             throw new CommandFailure(
-                    "--memory %s is too little: a statement needs %dm"
+                    "--memory %s is too low. A query requires at least %dm."
                             .formatted(given, (needed + MB - 1) / MB));
         }
         return all - heapBytes - UNCOUNTED_BYTES;
@@ -46,7 +46,7 @@ public final class MemoryShare {
         Matcher size = SIZE.matcher(given.toLowerCase(Locale.ROOT));
         if (!size.matches()) {
             throw new CommandFailure(
-                    "--memory " + given + " is not understood: write it as 2g or 900m");
+                    "Invalid --memory " + given + ". Use a size such as 2g or 900m.");
         }
         int shift =
                 switch (size.group(2)) {

@@ -52,7 +52,7 @@ public final class ProcessMemory {
             // It fails where a lower limit is set already, which then holds.
             int _ = (int) setLimit.invokeExact(RLIMIT_DATA, limits);
         } catch (Throwable e) {
-            throw new IllegalStateException("the memory of this process cannot be limited", e);
+            throw new IllegalStateException("Cannot set the memory limit of this process.", e);
         }
     }
 }

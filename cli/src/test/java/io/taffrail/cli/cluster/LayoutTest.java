@@ -33,7 +33,8 @@ class LayoutTest {
         // Kafka's ports reach from 24592 by twos to the second gateway's.
         assertThatThrownBy(() -> new Layout(3, 4, 2, 24_592, 24_580, 24_600).nodes(DIRECTORY))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContaining("port 24602 would be that of controller-2 and of gateway-2")
+                .hasMessageContaining(
+                        "Port 24602 would be assigned to both controller-2 and gateway-2")
                 .hasMessageContaining("--port-base");
     }
 

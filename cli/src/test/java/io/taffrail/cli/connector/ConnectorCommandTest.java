@@ -135,7 +135,7 @@ class ConnectorCommandTest {
     void oneThatExistsIsChangedAndTheChangesAreShown() throws IOException {
         Path file = Files.writeString(directory.resolve("orders.json"), CONFIG);
         assertThat(run("create", file.toString()).output())
-                .isEqualTo("orders has these settings already\n");
+                .isEqualTo("orders already has this configuration\n");
 
         String[] change = {
             "create", file.toString(), "-c", "topic=sales", "-c", "api.token=four", "--dry-run"
@@ -165,7 +165,7 @@ class ConnectorCommandTest {
                 .containsExactly(
                         "SETTING  ERROR",
                         "topic    Missing required configuration",
-                        "new is refused: correct these settings");
+                        "The configuration of new is invalid. Correct these settings.");
         assertThat(worker.changes()).isEmpty();
     }
 
@@ -174,7 +174,7 @@ class ConnectorCommandTest {
         assertThat(run("create", "new", "-c", "connector.class=FileStremSource").output())
                 .contains("FileStremSource is not installed, but " + CLASS + " is");
         assertThat(run("create", "new", "-c", "tasks.max=1").output())
-                .contains("connector.class is missing");
+                .contains("connector.class is required");
     }
 
     @Test
@@ -184,14 +184,14 @@ class ConnectorCommandTest {
         assertThat(run("restart", "orders", "--failed").output())
                 .isEqualTo("restarted orders: task 1\n");
         assertThat(run("restart", "archive", "--failed").output())
-                .isEqualTo("nothing of archive has failed\n");
+                .isEqualTo("archive has no failures to restart\n");
         assertThat(run("restart", "orders", "--task", "0").exitCode()).isZero();
         assertThat(run("restart", "orders", "--task", "7").output())
-                .contains("orders has no task 7: it has task 0, task 1");
+                .contains("orders has no task 7. Its tasks: task 0, task 1");
         assertThat(run("delete", "orders", "--dry-run").output())
                 .isEqualTo("would delete orders\n");
         assertThat(run("delete", "archive", "other").output())
-                .contains("there is no connector other");
+                .contains("Connector other does not exist");
 
         assertThat(worker.changes())
                 .containsExactly(
@@ -212,8 +212,8 @@ class ConnectorCommandTest {
         worker.hangUp();
 
         assertThat(run("list").output())
-                .contains("no worker of Kafka Connect answers at " + worker.url());
+                .contains("Cannot connect to a Kafka Connect worker at " + worker.url());
         assertThat(Captured.run("connector", "list", "--connect", "somewhere").output())
-                .contains("write it as http://HOST:PORT");
+                .contains("Use http://HOST:PORT");
     }
 }

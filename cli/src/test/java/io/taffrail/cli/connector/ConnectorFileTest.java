@@ -36,9 +36,9 @@ class ConnectorFileTest {
             delimiter = '|',
             textBlock =
                     """
-                    {"name": "a",           | orders.json is no valid JSON (line 1)
-                    [{"name": "a"}]         | orders.json has a list
-                    {"transforms": ["a"]}   | the setting transforms is a list
+                    {"name": "a",           | orders.json is not valid JSON (line 1)
+                    [{"name": "a"}]         | orders.json must contain one connector object
+                    {"transforms": ["a"]}   | the setting transforms is an array
                     ' '                     | orders.json is empty
                     """)
     void whatIsNoConnectorIsNamed(String text, String reason) {

@@ -35,7 +35,7 @@ class DoctorTest {
         Captured told = doctor("nowhere.invalid:9092");
         assertThat(told.exitCode()).isEqualTo(1);
         assertThat(told.output())
-                .contains("✗ name: nowhere.invalid is not a name that this machine knows")
+                .contains("✗ name: cannot resolve nowhere.invalid")
                 .contains("→ correct -b")
                 .doesNotContain("port:");
     }
@@ -47,7 +47,7 @@ class DoctorTest {
             closed = socket.getLocalPort();
         }
         assertThat(doctor("127.0.0.1:" + closed).output())
-                .contains("✓ name:", "✗ port: no connection to 127.0.0.1:" + closed)
+                .contains("✓ name:", "✗ port: cannot connect to 127.0.0.1:" + closed)
                 .contains("taffrail up");
     }
 
@@ -57,8 +57,9 @@ class DoctorTest {
         try {
             String address = "127.0.0.1:" + gateway.getAddress().getPort();
             assertThat(doctor(address).output())
-                    .contains("✗ protocol: " + address + " speaks HTTP, and not Kafka")
-                    .contains("the Kafka port is 9192: -b kafka.example:9192");
+                    .contains(
+                            "✗ protocol: " + address + " is an HTTP listener, not a Kafka listener")
+                    .contains("The Kafka port is 9192: use -b kafka.example:9192");
         } finally {
             gateway.stop(0);
         }
@@ -71,7 +72,7 @@ class DoctorTest {
                         .createServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> shakeHands(secured));
             assertThat(doctor("127.0.0.1:" + secured.getLocalPort()).output())
-                    .contains("✗ protocol:", "wants TLS");
+                    .contains("✗ protocol:", "requires TLS");
         }
     }
 
@@ -80,7 +81,7 @@ class DoctorTest {
         try (var other = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> hangUp(other));
             assertThat(doctor("127.0.0.1:" + other.getLocalPort()).output())
-                    .contains("speaks neither Kafka nor HTTP nor TLS");
+                    .contains("is not a Kafka, HTTP or TLS listener");
         }
     }
 
@@ -90,7 +91,8 @@ class DoctorTest {
             Captured told = doctor(broker.address());
             assertThat(told.exitCode()).isEqualTo(1);
             assertThat(told.output())
-                    .contains("✗ broker 1: advertises broker-1.invalid:9092, which is not a name")
+                    .contains(
+                            "✗ broker 1: advertises broker-1.invalid:9092, which cannot be resolved")
                     .contains(
                             "taffrail up --advertise HOST:PORT", "TAFFRAIL_BROKER_ADVERTISEDHOST");
         }
@@ -127,13 +129,13 @@ class DoctorTest {
             assertThat(lines)
                     .anyMatch(line ->
                             line.matches(
-                                    "✗ clock: the cluster's is 3\\d{3} s ahead of this machine's"));
+                                    "✗ clock: the cluster's clock is 3\\d{3} s ahead of this machine's"));
             assertThat(lines).anyMatch(line -> line.startsWith("✓ http: " + url));
         } finally {
             gateway.stop(0);
         }
         assertThat(doctor("nowhere.invalid:1").output())
-                .contains("✗ http: nothing answers HTTP at " + NO_HTTP)
+                .contains("✗ http: Cannot connect to a gateway at " + NO_HTTP)
                 .contains("- clock: ");
     }
 

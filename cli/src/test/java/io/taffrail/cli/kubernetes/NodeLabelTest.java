@@ -79,7 +79,7 @@ class NodeLabelTest {
     void whoMayNotReadNodesIsToldWhatToAllow() {
         assertThatThrownBy(() -> labels("other").read("n-1", ZONE))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("answers 403")
-                .hasMessageContaining("the verb get on nodes");
+                .hasMessageContaining("returned status 403")
+                .hasMessageContaining("the get verb on nodes");
     }
 }

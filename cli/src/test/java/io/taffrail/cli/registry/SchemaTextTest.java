@@ -31,7 +31,7 @@ class SchemaTextTest {
         byte[] latin = "{\"name\":\"Größe\"}".getBytes(StandardCharsets.ISO_8859_1);
         assertThatThrownBy(() -> SchemaText.decode("a.json", latin))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageStartingWith("a.json is not UTF-8: convert it");
+                .hasMessageStartingWith("a.json is not valid UTF-8. Convert it");
     }
 
     @Test
@@ -65,16 +65,16 @@ class SchemaTextTest {
     void aMistakeOnTheCommandLineIsNamed(@TempDir Path folder) throws Exception {
         Path empty = Files.writeString(folder.resolve("empty.avsc"), "\r\n");
         Path schema = Files.writeString(folder.resolve("a.avsc"), "\"int\"");
-        assertThat(check("none.avsc")).contains("there is no file none.avsc");
-        assertThat(check(folder.toString())).contains("is a folder");
+        assertThat(check("none.avsc")).contains("File none.avsc does not exist");
+        assertThat(check(folder.toString())).contains("is a directory");
         assertThat(check(empty.toString())).contains("is empty");
         assertThat(check(schema.toString(), "--type", "xml"))
-                .contains("--type xml is not avro, json or protobuf");
+                .contains("Unknown --type xml. Use avro, json or protobuf");
         assertThat(check(schema.toString(), "--reference", "a=b"))
-                .contains("--reference a=b is not understood: write NAME=SUBJECT:VERSION");
+                .contains("Invalid --reference a=b. Use NAME=SUBJECT:VERSION");
         assertThat(Captured.run("schema", "config", "a-value", "MOSTLY").output())
-                .contains("MOSTLY is no level: use NONE, BACKWARD");
-        assertThat(Captured.run("schema", "get").output()).contains("name a subject");
+                .contains("Unknown compatibility level MOSTLY. Use NONE, BACKWARD");
+        assertThat(Captured.run("schema", "get").output()).contains("Specify either a subject");
     }
 
     private static String check(String... words) {

@@ -67,7 +67,7 @@ class SecureCommandTest {
 
         assertThatThrownBy(() -> new SecuredFolder(data).requireUnsecured())
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContaining("is secured already");
+                .hasMessageContaining("is already secured");
         assertThat(run()).isNotZero();
         assertThat(Files.readString(data.resolve("clients/client.properties"))).isEqualTo(before);
     }
@@ -75,7 +75,7 @@ class SecureCommandTest {
     @Test
     void aHostWithASchemeIsRefusedWithWhatToWrite() {
         assertThatThrownBy(() -> HostNames.of(List.of("https://a.example")))
-                .hasMessageContaining("write it without scheme and port");
+                .hasMessageContaining("Omit the scheme and port");
     }
 
     private int run(String... options) {

@@ -37,8 +37,8 @@ class ReadingTest {
         assertThat(MemoryShare.engineBytes(null, 16_384 * MB, 384 * MB)).isEqualTo(3_584 * MB);
         assertThat(MemoryShare.engineBytes(null, 512 * MB, 384 * MB)).isEqualTo(128 * MB);
         assertThatThrownBy(() -> MemoryShare.engineBytes("500M", 0, 384 * MB))
-                .hasMessage("--memory 500M is too little: a statement needs 640m");
+                .hasMessage("--memory 500M is too low. A query requires at least 640m.");
         assertThatThrownBy(() -> MemoryShare.engineBytes("lots", 0, 384 * MB))
-                .hasMessageContaining("write it as 2g or 900m");
+                .hasMessageContaining("such as 2g or 900m");
     }
 }

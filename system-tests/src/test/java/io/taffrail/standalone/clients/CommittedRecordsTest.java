@@ -228,7 +228,7 @@ class CommittedRecordsTest {
                                 "0",
                                 "--producer",
                                 producer))
-                .contains("its coordinator knows it as late");
+                .contains("its coordinator tracks it as late");
 
         assertThat(run("transaction", "abort", http, "late", "--dry-run"))
                 .isEqualTo("would abort the transaction of late\n");

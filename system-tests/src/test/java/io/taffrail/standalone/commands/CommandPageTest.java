@@ -129,12 +129,12 @@ class CommandPageTest {
                 Files.writeString(
                         directory.resolve("topics.json"), run("topic", "export", "moved"));
         assertThat(run("topic", "import", file.toString()))
-                .isEqualTo("topics: 0 created, 0 changed, 1 as in the file\n");
+                .isEqualTo("topics: 0 created, 0 changed, 1 unchanged\n");
         run("topic", "delete", "moved");
 
         assertThat(run("topic", "import", file.toString()))
                 .contains("moved  partitions    -       2")
-                .endsWith("topics: 1 created, 0 changed, 0 as in the file\n");
+                .endsWith("topics: 1 created, 0 changed, 0 unchanged\n");
         assertThat(run("topic", "export", "moved")).isEqualTo(Files.readString(file));
         Files.writeString(
                 file, Files.readString(file).replace("\"partitions\": 2", "\"partitions\": 1"));
@@ -159,7 +159,7 @@ class CommandPageTest {
 
         run("produce", "typed", "{\"a\":1}");
         assertThat(run("produce", "typed", "{\"a\":\"x\"}"))
-                .contains("the value does not fit schema ", "a is \"x\"");
+                .contains("the value does not match schema ", "a is \"x\"");
         assertThat(run("consume", "typed", "--search", "/a=1")).isEqualTo("{\"a\":1}\n");
         assertThat(run("consume", "typed", "--search", "/a=1", "--stored"))
                 .startsWith("\0\0\0\0")
@@ -204,13 +204,13 @@ class CommandPageTest {
         assertThat(run("topic", "purge", "purged", "--before", "2100-01-01T00:00:00Z", "--dry-run"))
                 .endsWith("would delete 1 record of purged\n");
         assertThat(run("topic", "purge", "purged", "--before", "earliest"))
-                .contains("--before 'earliest' is not understood");
+                .contains("'earliest' is not a valid position");
         run("topic", "alter", "purged", "-c", "cleanup.policy=compact,delete");
         assertThat(run("topic", "purge", "purged", "--before", "end", "--dry-run"))
                 .endsWith("would delete up to 1 record of purged\n");
         run("topic", "alter", "purged", "-c", "cleanup.policy=compact");
         assertThat(run("topic", "purge", "purged", "--before", "end", "--dry-run"))
-                .contains("since its cleanup.policy is compact");
+                .contains("because its cleanup.policy is compact");
     }
 
     private static List<JsonNode> jsonOf(String... words) {

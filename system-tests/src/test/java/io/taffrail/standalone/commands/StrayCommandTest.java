@@ -96,7 +96,7 @@ class StrayCommandTest {
 
     @Test
     void onlyAListedLogIsRemoved() {
-        assertThat(admin("stray", "remove", "1", path("notes"))).contains("by hand");
+        assertThat(admin("stray", "remove", "1", path("notes"))).contains("manually");
         assertThat(admin("stray", "remove", "1", path("bills-0"))).contains("has no stray log");
         assertThat(admin("stray", "remove", "1", path("to-remove"), "--dry-run"))
                 .contains("would remove");

@@ -122,9 +122,9 @@ class GroupCommandTest {
         try (var member = LocalMember.join(brokers, "consumer", "active", "active")) {
             await().atMost(Duration.ofSeconds(60)).until(() -> member.values().size() == 5);
             assertThat(group("reset", "active", "--to", "earliest", "--execute").output())
-                    .contains("group 'active' is in use: stop its 1 consumer");
+                    .contains("Group active is active. Stop its 1 consumer");
             assertThat(http("POST", "active/offsets:reset", "{\"to\":\"earliest\"}"))
-                    .contains("\"error_code\":409", "group active is in use: stop its 1 consumer");
+                    .contains("\"error_code\":409", "Group active is active. Stop its 1 consumer");
             assertThat(http("DELETE", "active", "")).contains("\"error_code\":409");
         }
         assertThat(http("DELETE", "active/offsets/active", "")).isEmpty();

@@ -40,7 +40,7 @@ public final class DefinitionReader {
     public static List<TopicDefinition> read(byte[] utf8) {
         JsonFault fault = JsonFault.of(utf8, 0, utf8.length);
         if (fault != null) {
-            throw new IllegalArgumentException("the file is not JSON at " + fault);
+            throw new IllegalArgumentException("The file is not JSON at " + fault);
         }
         try (JsonParser json = JsonMapper.shared().createParser(utf8)) {
             return new DefinitionReader(json).file();
@@ -49,10 +49,10 @@ public final class DefinitionReader {
 
     private List<TopicDefinition> file() {
         if (json.nextToken() != JsonToken.START_OBJECT) {
-            throw refused("a file of topics is an object: write {\"topics\":[…]}");
+            throw refused("The file must contain an object such as {\"topics\":[…]}.");
         }
         if (json.nextToken() == JsonToken.END_OBJECT) {
-            throw refused("the file has no topic: write {\"topics\":[…]}");
+            throw refused("The file defines no topics. Use {\"topics\":[…]}.");
         }
         if (!json.currentName().equals(TOPICS)) {
             return List.of(topic(json.currentTokenLocation().getLineNr()));
@@ -60,7 +60,7 @@ public final class DefinitionReader {
         List<TopicDefinition> topics = list();
         if (json.nextToken() != JsonToken.END_OBJECT) {
             throw refused(
-                    "\"%s\" is not known beside the topics: leave it out"
+                    "Unknown field \"%s\" next to \"topics\". Remove it."
                             .formatted(json.currentName()));
         }
         return topics;
@@ -68,12 +68,12 @@ public final class DefinitionReader {
 
     private List<TopicDefinition> list() {
         if (json.nextToken() != JsonToken.START_ARRAY) {
-            throw refused("topics is not a list: write {\"topics\":[…]}");
+            throw refused("The field topics must be an array: {\"topics\":[…]}.");
         }
         List<TopicDefinition> topics = new ArrayList<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
             if (json.currentToken() != JsonToken.START_OBJECT) {
-                throw refused("a topic is an object: write {\"name\":…}");
+                throw refused("Each topic must be an object such as {\"name\":…}.");
             }
             int line = line();
             json.nextToken();
@@ -100,19 +100,20 @@ public final class DefinitionReader {
                 case SETTINGS -> settings = settings(lines);
                 default ->
                         throw refused(
-                                "\"%s\" is not known here: use name, partitions, replicas and settings"
+                                ("Unknown field \"%s\". The valid fields are name,"
+                                                + " partitions, replicas and settings.")
                                         .formatted(member));
             }
         }
         if (name == null) {
-            throw refused(line, "the topic that begins here has no name");
+            throw refused(line, "The topic that starts on this line has no name.");
         }
         return new TopicDefinition(name, partitions, replicas, settings, new Lines(line, lines));
     }
 
     private String name() {
         if (json.currentToken() != JsonToken.VALUE_STRING) {
-            throw refused("name is not a text: write it in quotes");
+            throw refused("The field name must be a string.");
         }
         return json.getString();
     }
@@ -125,7 +126,7 @@ public final class DefinitionReader {
                 json.currentToken() == JsonToken.VALUE_NUMBER_INT
                         && COUNT.matcher(json.getString()).matches();
         if (!isCount) {
-            throw refused("%s is not a whole number from 1: write one".formatted(member));
+            throw refused("The field %s must be a positive integer.".formatted(member));
         }
         return Integer.valueOf(json.getString());
     }
@@ -135,7 +136,8 @@ public final class DefinitionReader {
             return null;
         }
         if (json.currentToken() != JsonToken.START_OBJECT) {
-            throw refused("settings is not an object: write {\"retention.ms\":\"86400000\"}");
+            throw refused(
+                    "The field settings must be an object such as {\"retention.ms\":\"86400000\"}.");
         }
         Map<String, String> settings = new HashMap<>();
         while (json.nextToken() != JsonToken.END_OBJECT) {
@@ -148,7 +150,10 @@ public final class DefinitionReader {
                         settings.put(setting, json.getString());
                 // As if it were left out: the cluster's value holds.
                 case VALUE_NULL -> {}
-                default -> throw refused("the value of %s is not a text".formatted(setting));
+                default ->
+                        throw refused(
+                                "The value of %s must be a string, a number or a boolean."
+                                        .formatted(setting));
             }
         }
         return settings;
@@ -158,7 +163,7 @@ public final class DefinitionReader {
         Integer before = lines.putIfAbsent(member, line());
         if (before != null) {
             throw refused(
-                    "%s stands in line %d already: leave one of them out"
+                    "%s is already defined on line %d. Remove one of the definitions."
                             .formatted(member, before));
         }
     }

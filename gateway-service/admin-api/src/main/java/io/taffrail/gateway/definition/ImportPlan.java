@@ -105,7 +105,8 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
                 object(
                         topic,
                         "name",
-                        "%s belongs to the cluster itself: leave it out".formatted(topic.name()));
+                        "%s is an internal topic. Remove it from the file."
+                                .formatted(topic.name()));
             }
             TopicDefinition other = seen.put(TopicNames.collisionKey(topic.name()), topic);
             if (other != null) {
@@ -114,8 +115,11 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
                         topic,
                         "name",
                         (isSame
-                                        ? "topic %s stands in line %d already: leave one of them out"
-                                        : "topic %s collides with that of line %d, since metrics cannot tell '.' from '_': rename one of them")
+                                        ? "Topic %s is already defined on line %d."
+                                                + " Remove one of the definitions."
+                                        : "Topic %s collides with the topic on line %d,"
+                                                + " because metric names do not distinguish '.'"
+                                                + " from '_'. Rename one of them.")
                                 .formatted(topic.name(), other.lines().of("name")));
             }
         }
@@ -143,7 +147,8 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
                 object(
                         topic,
                         PARTITIONS,
-                        "topic %s has %d partitions, and %d is fewer: partitions can only be added"
+                        ("Topic %s has %d partitions and cannot be reduced to %d."
+                                        + " Partitions can only be added.")
                                 .formatted(topic.name(), partitions, topic.partitions()));
             }
             int replicas = TopicDefinition.replicas(present);
@@ -151,7 +156,9 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
                 object(
                         topic,
                         REPLICAS,
-                        "the replication factor of topic %s is %d, and an import does not change it: write %d or leave it out, and reassign the partitions"
+                        ("The replication factor of topic %s is %d, and an import"
+                                        + " cannot change it. Specify %d or omit replicas, and reassign"
+                                        + " the partitions instead.")
                                 .formatted(topic.name(), replicas, replicas));
             }
         }

@@ -27,7 +27,8 @@ public final class PurgeRule {
                             Rejection.INVALID_TOPIC_EXCEPTION,
                             StateTopics.deletionObjection(topic.name())
                                     .orElse(
-                                            "records of internal topic %s cannot be deleted: lower its retention.ms instead"
+                                            ("Records of internal topic %s cannot be"
+                                                            + " deleted. Lower its retention.ms instead.")
                                                     .formatted(topic.name()))));
         }
         boolean isOnlyCompacted =
@@ -36,7 +37,10 @@ public final class PurgeRule {
                 ? Optional.of(
                         new Rejected(
                                 Rejection.POLICY_VIOLATION,
-                                "records of %s cannot be deleted by offset or time, since its cleanup.policy is compact: write a tombstone for each key, or set the policy to compact,delete"
+                                ("Records of %s cannot be deleted by offset or time,"
+                                                + " because its cleanup.policy is compact. Write a"
+                                                + " tombstone for each key, or set the policy to"
+                                                + " compact,delete.")
                                         .formatted(topic.name())))
                 : Optional.empty();
     }
@@ -67,11 +71,12 @@ public final class PurgeRule {
 
     private static IllegalArgumentException notUnderstood(String before) {
         return new IllegalArgumentException(
-                "before '"
+                "'"
                         + before
-                        + "' is not understood: use latest for all records, an offset, @TIME (ISO"
-                        + " 8601 or ms since 1970), a duration back from now such as 10m or PT1H, or"
-                        + " an offset for each partition such as orders:0=42,1=17");
+                        + "' is not a valid position for a deletion. Use latest for all records,"
+                        + " an offset, @TIME (ISO 8601 or epoch milliseconds), a duration before"
+                        + " now such as 10m or PT1H, or an offset per partition such as"
+                        + " orders:0=42,1=17.");
     }
 
     /**
@@ -81,7 +86,8 @@ public final class PurgeRule {
     public static @Nullable String objection(ShortenedLog log) {
         return log.wanted() <= log.endOffset()
                 ? null
-                : "offset %d is above the end of %s, which is %d: give an offset up to there, or latest for all records"
+                : ("Offset %d is beyond the end of %s, which is %d. Use a lower offset,"
+                                + " or latest to delete all records.")
                         .formatted(log.wanted(), log.partition(), log.endOffset());
     }
 

@@ -75,17 +75,20 @@ public final class ResetRule {
         String which = String.valueOf(partitions);
         return switch (target) {
             case ResetTarget.Shift shift ->
-                    "the group has committed nothing in "
+                    "The group has no committed offset in "
                             + which
-                            + " to go %+d from: choose other partitions, or another position"
+                            + " to shift by %+d. Select other partitions or another position."
                                     .formatted(shift.by());
             case ResetTarget.LikeGroup other ->
-                    "group "
+                    "Group "
                             + other.group()
-                            + " has committed nothing in "
+                            + " has no committed offset in "
                             + which
-                            + ": choose other partitions";
-            default -> "no offset is given for " + which + ": give one, or choose other partitions";
+                            + ". Select other partitions.";
+            default ->
+                    "The position has no offset for "
+                            + which
+                            + ". Add one, or select other partitions.";
         };
     }
 }

@@ -112,9 +112,10 @@ public sealed interface ResetTarget {
         return new IllegalArgumentException(
                 "'"
                         + to
-                        + "' is not a position: use earliest, latest, an offset, +N or -N from where the"
-                        + " group is, @TIME (ISO 8601 or ms since 1970), a duration back from now"
-                        + " such as 10m or PT1H, group:NAME to be where that one is, or a resume"
-                        + " token such as orders:0=42");
+                        + "' is not a position. Use earliest, latest, an offset, +N or -N"
+                        + " relative to the committed offset, @TIME (ISO 8601 or epoch"
+                        + " milliseconds), a duration before now such as 10m or PT1H, group:NAME"
+                        + " to copy another group's offsets, or a resume token such as"
+                        + " orders:0=42.");
     }
 }

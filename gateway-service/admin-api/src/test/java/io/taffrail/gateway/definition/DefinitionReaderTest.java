@@ -83,21 +83,21 @@ class DefinitionReaderTest {
             quoteCharacter = '`',
             value = {
                 "{~\"topics\": [~{\"name\": \"a\",}]}|line 3, column 14: unexpected comma before }",
-                "{\"topics\": [{\"name\": \"a\", ~\"partition\": 3}]}|line 2: \"partition\" is not known here: use name, partitions",
-                "{\"topics\": [~~{\"partitions\": 3}]}|line 3: the topic that begins here has no name",
-                "{\"topics\": [{\"name\": 5}]}|line 1: name is not a text",
-                "{\"name\": \"a\",~\"partitions\": \"3\"}|line 2: partitions is not a whole number from 1",
-                "{\"name\": \"a\",~\"partitions\": 0}|line 2: partitions is not a whole number from 1",
-                "{\"name\": \"a\",~\"replicas\": 1.5}|line 2: replicas is not a whole number from 1",
-                "{\"name\": \"a\",~\"name\": \"b\"}|line 2: name stands in line 1 already",
-                "{\"name\": \"a\",~\"settings\": [1]}|line 2: settings is not an object",
-                "{\"name\": \"a\", \"settings\": {~\"retention.ms\": [1]}}|line 2: the value of retention.ms is not a text",
-                "{\"topics\": [\"a\"]}|line 1: a topic is an object",
-                "{\"topics\": {}}|line 1: topics is not a list",
-                "{\"topics\": [],~\"more\": 1}|line 2: \"more\" is not known beside the topics",
-                "{}|line 1: the file has no topic",
-                "[]|line 1: a file of topics is an object",
-                "``|the file is not JSON at line 1, column 1: "
+                "{\"topics\": [{\"name\": \"a\", ~\"partition\": 3}]}|line 2: Unknown field \"partition\". The valid fields are name, partitions",
+                "{\"topics\": [~~{\"partitions\": 3}]}|line 3: The topic that starts on this line has no name",
+                "{\"topics\": [{\"name\": 5}]}|line 1: The field name must be a string",
+                "{\"name\": \"a\",~\"partitions\": \"3\"}|line 2: The field partitions must be a positive integer",
+                "{\"name\": \"a\",~\"partitions\": 0}|line 2: The field partitions must be a positive integer",
+                "{\"name\": \"a\",~\"replicas\": 1.5}|line 2: The field replicas must be a positive integer",
+                "{\"name\": \"a\",~\"name\": \"b\"}|line 2: name is already defined on line 1",
+                "{\"name\": \"a\",~\"settings\": [1]}|line 2: The field settings must be an object",
+                "{\"name\": \"a\", \"settings\": {~\"retention.ms\": [1]}}|line 2: The value of retention.ms must be a string",
+                "{\"topics\": [\"a\"]}|line 1: Each topic must be an object",
+                "{\"topics\": {}}|line 1: The field topics must be an array",
+                "{\"topics\": [],~\"more\": 1}|line 2: Unknown field \"more\"",
+                "{}|line 1: The file defines no topics",
+                "[]|line 1: The file must contain an object",
+                "``|The file is not JSON at line 1, column 1: "
             })
     void whatCannotBeMeantIsRefusedWithItsLine(String file, String message) {
         for (String lineEnd : List.of("\n", "\r\n")) {

@@ -70,8 +70,8 @@ class ImportPlanTest {
             // Only what an import never does is objected to.
             assertThat(plan.objections())
                     .allMatch(objection ->
-                            objection.contains("is fewer: partitions can only be added")
-                                    || objection.contains("an import does not change it"));
+                            objection.contains("Partitions can only be added")
+                                    || objection.contains("an import cannot change it"));
             return;
         }
 
@@ -157,15 +157,15 @@ class ImportPlanTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{\"name\":\"orders\",~\"partitions\":1}|line 2: topic orders has 2 partitions, and 1 is fewer",
-                "{\"name\":\"orders\",~\"replicas\":3}|line 2: the replication factor of topic orders is 1",
+                "{\"name\":\"orders\",~\"partitions\":1}|line 2: Topic orders has 2 partitions and cannot be reduced to 1",
+                "{\"name\":\"orders\",~\"replicas\":3}|line 2: The replication factor of topic orders is 1",
                 "{\"name\":\"new\",\"settings\":{~\"retention.ms\":\"a week\"}}|line 2: retention.ms a week is not a whole number",
                 "{\"name\":\"new\",\"settings\":{~\"retention\":\"1\"}}|line 2: retention is not a topic setting",
                 "{\"name\":\"new\",~\"settings\":{\"min.compaction.lag.ms\":\"9\",\"max.compaction.lag.ms\":\"8\"}}|line 2: min.compaction.lag.ms 9 is above",
                 "{~\"name\":\"a/b\"}|line 2: topic name 'a/b' has an illegal character",
-                "{~\"name\":\"__consumer_offsets\"}|line 2: __consumer_offsets belongs to the cluster itself",
-                "{\"topics\":[{\"name\":\"a\"},~{\"name\":\"a\"}]}|line 2: topic a stands in line 1 already",
-                "{\"topics\":[{\"name\":\"a.b\"},~{\"name\":\"a_b\"}]}|line 2: topic a_b collides with that of line 1",
+                "{~\"name\":\"__consumer_offsets\"}|line 2: __consumer_offsets is an internal topic",
+                "{\"topics\":[{\"name\":\"a\"},~{\"name\":\"a\"}]}|line 2: Topic a is already defined on line 1",
+                "{\"topics\":[{\"name\":\"a.b\"},~{\"name\":\"a_b\"}]}|line 2: Topic a_b collides with the topic on line 1",
             })
     void whatCannotBeDoneIsNamedWithItsLine(String file, String objection) {
         ImportPlan plan = plan(read(file.replace("~", "\n")), with("orders", 2, Map.of()));

@@ -32,7 +32,7 @@ class PurgeRuleTest {
     @ValueSource(strings = {"earliest", "+5", "-5", "group:billing", "soon"})
     void whatSaysNothingAboutOldRecordsIsRefused(String before) {
         assertThatThrownBy(() -> PurgeRule.parse(before, NOW_MS))
-                .hasMessageContaining("before '" + before + "' is not understood: use latest");
+                .hasMessageContaining("'" + before + "' is not a valid position for a deletion");
     }
 
     @Test
@@ -46,7 +46,7 @@ class PurgeRuleTest {
         assertThat(new ShortenedLog(ORDERS, 10, 20, 20).records()).isEqualTo(10);
         assertThat(PurgeRule.objection(new ShortenedLog(ORDERS, 10, 20, 21)))
                 .isEqualTo(
-                        "offset 21 is above the end of orders-0, which is 20: give an offset up to there, or latest for all records");
+                        "Offset 21 is beyond the end of orders-0, which is 20. Use a lower offset, or latest to delete all records.");
     }
 
     @Test

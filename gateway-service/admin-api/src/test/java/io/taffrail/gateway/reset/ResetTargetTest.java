@@ -44,7 +44,7 @@ class ResetTargetTest {
     @ValueSource(strings = {"", "soon", "@", "@soon", "+", "-", "1.5", "group:", "P", "--1"})
     void whatIsNoPositionIsNamedWithWhatIs(String text) {
         assertThatThrownBy(() -> parse(text))
-                .hasMessageContaining("'" + text + "' is not a position: use earliest");
+                .hasMessageContaining("'" + text + "' is not a position. Use earliest");
     }
 
     private static ResetTarget parse(String text) {

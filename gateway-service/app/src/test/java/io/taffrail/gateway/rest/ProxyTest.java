@@ -193,7 +193,8 @@ class ProxyTest {
     void whatNoPathOrMethodTakesIsRefusedInTheFormOfItsApi() throws Exception {
         var path = http.get(CLUSTER + "/nothing");
         assertThat(path.statusCode()).isEqualTo(404);
-        assertThat(path.body()).startsWith("{\"error_code\":404,\"message\":\"there is nothing at");
+        assertThat(path.body())
+                .startsWith("{\"error_code\":404,\"message\":\"There is no resource at");
         var method = http.send("PUT", CLUSTER + "/topics", BodyPublishers.ofString("{}"));
         assertThat(method.statusCode()).isEqualTo(405);
         assertThat(method.headers().firstValue("Allow"))
@@ -201,7 +202,7 @@ class ProxyTest {
         assertThat(method.body()).startsWith("{\"error_code\":405,");
         for (String nowhere : List.of("/ui/v1/nothing", "/error")) {
             assertThat(http.get(nowhere).body())
-                    .contains("\"status\":404", "\"error_code\":404", "nothing at " + nowhere);
+                    .contains("\"status\":404", "\"error_code\":404", "no resource at " + nowhere);
         }
     }
 }

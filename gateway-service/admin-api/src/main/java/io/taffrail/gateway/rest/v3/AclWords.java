@@ -89,9 +89,9 @@ record AclWords(
         boolean isOfOneName = patterns == Patterns.LITERAL || patterns == Patterns.PREFIXED;
         if (kind == null || chosen == null || isAllowed == null || !isOfOneName) {
             throw Cluster.invalid(
-                    "an ACL is about one resource_type, one operation, one permission and the"
-                            + " pattern_type LITERAL or PREFIXED: neither ANY nor MATCH can be"
-                            + " created");
+                    "An ACL requires a specific resource_type, operation and"
+                            + " permission, and the pattern_type LITERAL or PREFIXED. ANY and"
+                            + " MATCH are valid only in filters.");
         }
         return new Acl(
                 new ResourcePattern(
@@ -104,7 +104,7 @@ record AclWords(
 
     private static String given(String name, @Nullable String value) {
         if (value == null || value.isEmpty()) {
-            throw Cluster.invalid(name + " is missing");
+            throw Cluster.invalid(name + " is required.");
         }
         return value;
     }
@@ -129,7 +129,7 @@ record AclWords(
     private static RuntimeException noneOf(
             String name, @Nullable String value, Stream<String> known) {
         return Cluster.invalid(
-                "%s %s is none of %s"
+                "Unknown %s %s. Use one of %s."
                         .formatted(name, value, known.collect(Collectors.joining(", "))));
     }
 

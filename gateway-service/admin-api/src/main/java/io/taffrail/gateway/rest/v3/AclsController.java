@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Who may do what, as Confluent's proxy has it. Refused as there where there is no authorizer. */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}", produces = "application/json")
-@Tag(name = "access rules (v3)")
+@Tag(name = "ACLs (v3)")
 public final class AclsController {
 
     private static final String ANY = "ANY";
@@ -79,7 +79,7 @@ public final class AclsController {
             @RequestBody(required = false) @Nullable AclWords asked) {
         requireAuthorizer(clusterId);
         if (asked == null) {
-            throw Cluster.invalid("the body is missing: describe the ACL");
+            throw Cluster.invalid("The request body is missing. Send the ACL as a JSON object.");
         }
         add(List.of(asked.acl()));
         String address = asked.address(Addresses.of(request, clusterId).of("acls"));
@@ -93,7 +93,7 @@ public final class AclsController {
             @RequestBody(required = false) Requests.@Nullable NewAcls asked) {
         requireAuthorizer(clusterId);
         if (asked == null || asked.data() == null) {
-            throw Cluster.invalid("data is missing: list the ACLs there");
+            throw Cluster.invalid("The field data is required. It lists the ACLs.");
         }
         add(asked.data().stream().map(AclWords::acl).toList());
         return ResponseEntity.status(HttpStatus.CREATED).build();
@@ -169,8 +169,8 @@ public final class AclsController {
                             40002,
                             "no-authorizer",
                             "No authorizer",
-                            "there is no authorizer here, so that there are no ACLs: everything is"
-                                    + " allowed",
+                            "No authorizer is configured, so all operations are"
+                                    + " allowed. Set authorizer.class.name to use ACLs.",
                             false));
         }
     }

@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RestController;
  */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}/api-keys", produces = "application/json")
-@Tag(name = "api keys (v3)")
+@Tag(name = "API keys (v3)")
 public final class ApiKeysController {
 
     private static final long NEVER = io.taffrail.kernel.access.ApiKey.NEVER;
@@ -45,7 +45,7 @@ public final class ApiKeysController {
     Listing<ApiKey> list(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
-            @Parameter(description = "only those of this user") @RequestParam(required = false)
+            @Parameter(description = "Only the keys of this user.") @RequestParam(required = false)
                     @Nullable String user) {
         cluster.image(clusterId);
         var addresses = Addresses.of(request, clusterId);
@@ -91,7 +91,9 @@ public final class ApiKeysController {
     private String self() {
         Principal caller = cluster.caller().caller().principal();
         if (caller.equals(Principal.ANONYMOUS)) {
-            throw Cluster.invalid("user_name is missing: say whose key it is to be");
+            throw Cluster.invalid(
+                    "The field user_name is required for an unauthenticated request. It names"
+                            + " the key's owner.");
         }
         return caller.name();
     }
@@ -104,7 +106,7 @@ public final class ApiKeysController {
             return OffsetDateTime.parse(time).toInstant().toEpochMilli();
         } catch (DateTimeException e) {
             throw Cluster.invalid(
-                    "expires_at " + time + " is no time: write one as 2030-01-31T00:00:00Z");
+                    "Invalid expires_at " + time + ". Use a time such as 2030-01-31T00:00:00Z.");
         }
     }
 

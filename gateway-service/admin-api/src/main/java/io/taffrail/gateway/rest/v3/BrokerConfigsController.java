@@ -90,8 +90,8 @@ public final class BrokerConfigsController {
         return resources(id, settings, Addresses.of(request, clusterId))
                 .filter(setting -> setting.name().equals(name))
                 .findFirst()
-                .orElseThrow(
-                        () -> Cluster.notFound(404, "broker " + id + " has no setting " + name));
+                .orElseThrow(() ->
+                        Cluster.notFound(404, "Broker " + id + " has no setting " + name + "."));
     }
 
     @PutMapping("/{broker}/configs/{name}")

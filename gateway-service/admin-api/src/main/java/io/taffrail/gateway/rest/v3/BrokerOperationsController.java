@@ -94,8 +94,10 @@ public final class BrokerOperationsController {
                             409,
                             409,
                             "conflict",
-                            "Not in this state",
-                            "broker " + id + " is alive: stop it first, or drain it",
+                            "Conflict",
+                            "Broker "
+                                    + id
+                                    + " is running. Drain and stop it before you unregister it.",
                             false));
         }
         cluster.carryOut(

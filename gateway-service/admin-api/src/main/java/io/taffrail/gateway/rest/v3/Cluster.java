@@ -117,11 +117,11 @@ public final class Cluster {
         if (!image.clusterId().equals(clusterId)) {
             throw notFound(
                     404,
-                    "cluster "
+                    "Cluster "
                             + clusterId
-                            + " is not this one, which is "
+                            + " does not exist here. Use this cluster's id, "
                             + image.clusterId()
-                            + ": list it at /v3/clusters");
+                            + ", or the alias local.");
         }
         return image;
     }
@@ -162,7 +162,7 @@ public final class Cluster {
     TopicImage existing(String clusterId, String name) {
         TopicImage topic = image(clusterId).topic(name);
         if (topic == null) {
-            throw notFound(40403, "there is no topic " + name + " in this cluster");
+            throw notFound(40403, "Topic " + name + " does not exist.");
         }
         return topic;
     }
@@ -173,12 +173,13 @@ public final class Cluster {
         if (partition == null) {
             throw notFound(
                     40403,
-                    "topic "
+                    "Topic "
                             + topic
                             + " has no partition "
                             + number
-                            + ": it has 0 to "
-                            + (of.partitions().size() - 1));
+                            + ". Use a partition from 0 to "
+                            + (of.partitions().size() - 1)
+                            + ".");
         }
         return partition;
     }
@@ -187,7 +188,7 @@ public final class Cluster {
     NodeImage broker(String clusterId, int id) {
         NodeImage node = image(clusterId).node(id);
         if (node == null || node.role() != NodeRole.BROKER) {
-            throw notFound(404, "broker " + id + " is not registered in this cluster");
+            throw notFound(404, "Broker " + id + " is not registered in this cluster.");
         }
         return node;
     }
@@ -264,9 +265,9 @@ public final class Cluster {
                             504,
                             "timed-out",
                             "Timed out",
-                            "the change was made, and this gateway has not seen it for "
+                            "The change was applied, but did not reach this gateway within "
                                     + SEEN_MS
-                                    + " ms: see whether the controller can be reached",
+                                    + " ms. Check the gateway's connection to the controller.",
                             true));
         }
     }

@@ -60,7 +60,7 @@ public final class ClusterConfigsController {
         MetadataImage image = cluster.image(clusterId);
         String value = image.configs(ConfigResource.ALL_BROKERS).get(name);
         if (value == null) {
-            throw Cluster.notFound(404, "the brokers were given no setting " + name);
+            throw Cluster.notFound(404, "The setting " + name + " has no cluster-wide value.");
         }
         return resource(name, value, image, Addresses.of(request, clusterId));
     }

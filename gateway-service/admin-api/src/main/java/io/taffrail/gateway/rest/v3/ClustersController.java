@@ -69,7 +69,7 @@ public final class ClustersController {
         MetadataImage image = cluster.image(clusterId);
         NodeImage node = cluster.brokerOrCoordinator(clusterId, id);
         if (node.fenced()) {
-            throw Cluster.notFound(404, "broker " + id + " is not alive in this cluster");
+            throw Cluster.notFound(404, "Broker " + id + " is offline.");
         }
         return resource(node, Addresses.of(request, clusterId), image);
     }

@@ -30,7 +30,7 @@ final class ConfigChanges {
      */
     static List<ConfigChange> of(@Nullable List<Requests.Alteration> data, String member) {
         if (data == null) {
-            throw Cluster.invalid(member + " is missing: it is the list of changes");
+            throw Cluster.invalid("The field " + member + " is required. It lists the changes.");
         }
         List<ConfigChange> changes = new ArrayList<>();
         for (Requests.Alteration alteration : data) {
@@ -42,31 +42,32 @@ final class ConfigChanges {
     private static ConfigChange change(Requests.Alteration alteration) {
         String name = alteration.name();
         if (name == null) {
-            throw Cluster.invalid("one of the changes has no name");
+            throw Cluster.invalid("Each change requires a name.");
         }
         @Nullable String operation = alteration.operation();
         return switch (operation == null ? "SET" : operation.toUpperCase(Locale.ROOT)) {
             case "SET" -> {
                 if (alteration.value() == null) {
-                    throw Cluster.invalid("the value of " + name + " is missing");
+                    throw Cluster.invalid("The change of " + name + " requires a value.");
                 }
                 yield new ConfigChange(name, alteration.value());
             }
             case "DELETE" -> new ConfigChange(name, null);
             default ->
                     throw Cluster.invalid(
-                            "operation "
+                            "Unknown operation "
                                     + operation
-                                    + " of "
+                                    + " for "
                                     + name
-                                    + " is neither SET nor DELETE");
+                                    + ". Use SET or DELETE.");
         };
     }
 
     /** The change that {@code PUT} of one setting asks for. */
     static ConfigChange set(String name, Requests.Value value) {
         if (value.value() == null) {
-            throw Cluster.invalid("value is missing: DELETE goes back to the default");
+            throw Cluster.invalid(
+                    "The field value is required. To restore the default, use DELETE.");
         }
         return new ConfigChange(name, value.value());
     }
@@ -87,7 +88,7 @@ final class ConfigChanges {
                         404,
                         refusal.apply(Map.of(name, ""))
                                 .map(Rejected::message)
-                                .orElse("there is no setting " + name));
+                                .orElse("Unknown setting " + name + "."));
             }
         }
     }

@@ -63,7 +63,7 @@ public final class ConsumerGroups {
             case Answer.Given<Description> given -> given.value();
             case Answer.Refused<Description> refused -> {
                 if (refused.rejected().reason() == Rejection.GROUP_ID_NOT_FOUND) {
-                    throw Cluster.notFound(404, "there is no group " + name + " in this cluster");
+                    throw Cluster.notFound(404, "Group " + name + " does not exist.");
                 }
                 throw new ProblemException(Cluster.problem(refused.rejected()));
             }

@@ -104,7 +104,14 @@ public final class ConsumerGroupsController {
         var asked = new TopicPartition(topic, partition);
         if (!member.assigned().contains(asked)) {
             throw Cluster.notFound(
-                    404, "consumer " + consumer + " of group " + name + " does not read " + asked);
+                    404,
+                    "Consumer "
+                            + consumer
+                            + " of group "
+                            + name
+                            + " is not assigned "
+                            + asked
+                            + ".");
         }
         return resource(name, member, asked, clusterId, Addresses.of(request, clusterId));
     }
@@ -114,7 +121,8 @@ public final class ConsumerGroupsController {
                 .filter(member -> member.id().equals(id))
                 .findFirst()
                 .orElseThrow(() ->
-                        Cluster.notFound(404, "group " + group.group() + " has no consumer " + id));
+                        Cluster.notFound(
+                                404, "Group " + group.group() + " has no consumer " + id + "."));
     }
 
     private ConsumerGroup resource(Description group, String clusterId, Addresses addresses) {

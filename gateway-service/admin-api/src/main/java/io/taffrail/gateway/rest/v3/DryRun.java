@@ -14,7 +14,12 @@ final class DryRun {
     static void refuseOtherWords(HttpServletRequest request) {
         for (String word : Collections.list(request.getParameterNames())) {
             if (!word.equals(NAME)) {
-                throw Cluster.invalid(word + " is not known in this query: use " + NAME);
+                throw Cluster.invalid(
+                        "Unknown query parameter "
+                                + word
+                                + ". This route accepts only "
+                                + NAME
+                                + ".");
             }
         }
     }

@@ -72,10 +72,11 @@ public final class ElectionsController {
             case "UNCLEAN" -> true;
             case "" ->
                     throw Cluster.invalid(
-                            "election_type is missing: PREFERRED, or UNCLEAN, which may lose records");
+                            "The field election_type is required. Use PREFERRED, or"
+                                    + " UNCLEAN, which can lose records.");
             default ->
                     throw Cluster.invalid(
-                            "election_type " + type + " is neither PREFERRED nor UNCLEAN");
+                            "Unknown election_type " + type + ". Use PREFERRED or UNCLEAN.");
         };
     }
 

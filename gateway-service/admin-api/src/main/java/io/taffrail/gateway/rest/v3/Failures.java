@@ -39,7 +39,8 @@ public final class Failures {
     @ExceptionHandler
     ResponseEntity<?> onBody(HttpMessageNotReadableException failure, HttpServletRequest request) {
         return answer(
-                Problem.badRequest("the body is missing or broke off: send one JSON object"),
+                Problem.badRequest(
+                        "The request body is missing or incomplete. Send one JSON object."),
                 request);
     }
 
@@ -52,8 +53,8 @@ public final class Failures {
                                 + " "
                                 + failure.getValue()
                                 + (failure.getRequiredType() == boolean.class
-                                        ? " is neither true nor false"
-                                        : " is not a number")),
+                                        ? " is invalid. Use true or false."
+                                        : " is not a valid number.")),
                 request);
     }
 
@@ -74,7 +75,7 @@ public final class Failures {
                             status,
                             "http",
                             "Request failed",
-                            detail == null ? "status " + status : detail,
+                            detail == null ? "HTTP status " + status : detail,
                             false),
                     request);
         }
@@ -85,7 +86,7 @@ public final class Failures {
                         500,
                         "internal",
                         "Internal error",
-                        "the gateway failed; its log says why",
+                        "The request failed because of an internal error. See the gateway's log.",
                         true),
                 request);
     }

@@ -49,10 +49,10 @@ public final class GroupLagsController {
                         .orElseThrow(() ->
                                 Cluster.notFound(
                                         404,
-                                        "group "
+                                        "Group "
                                                 + name
-                                                + " reads nothing and has committed nothing, so it"
-                                                + " has no lag"));
+                                                + " has no lag, because it has no assigned"
+                                                + " partitions and no committed offsets."));
         var addresses = Addresses.of(request, clusterId);
         Member owner = orNobody(group.owner(max.partition()));
         TopicPartition where = max.partition();
@@ -104,11 +104,11 @@ public final class GroupLagsController {
                         .orElseThrow(() ->
                                 Cluster.notFound(
                                         404,
-                                        "group "
+                                        "Group "
                                                 + name
-                                                + " neither reads "
+                                                + " has no assignment and no committed offset for "
                                                 + asked
-                                                + " nor has committed anything there"));
+                                                + "."));
         return resource(group, found, clusterId, Addresses.of(request, clusterId));
     }
 

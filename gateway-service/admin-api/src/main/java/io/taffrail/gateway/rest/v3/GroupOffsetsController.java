@@ -46,28 +46,34 @@ public final class GroupOffsetsController {
     }
 
     @Operation(
-            summary = "Move a group's offsets",
+            summary = "Reset the offsets of a group",
             description =
-                    "Says for each partition what is committed before and after. \"to\" is"
-                            + " earliest, latest, an offset, +N or -N from what is committed, @TIME"
-                            + " (ISO 8601 or milliseconds), a duration back from now such as 10m or"
-                            + " PT1H, group:NAME, or a resume token such as orders:0=42. Without"
-                            + " topics and partitions it is about all that the group has committed."
-                            + " Offsets outside of the log are held to it, and say so.",
+                    "Returns the committed offset of each partition before and after"
+                            + " the reset. \"to\" is earliest, latest, an offset, +N or -N"
+                            + " relative to the committed offset, @TIME (ISO 8601 or epoch"
+                            + " milliseconds), a duration before now such as 10m or PT1H,"
+                            + " group:NAME, or a resume token such as orders:0=42. Without"
+                            + " topics and partitions, all committed offsets of the group are"
+                            + " reset. An offset outside the log is clamped to the log's range"
+                            + " and marked with is_clamped.",
             responses = {
-                @ApiResponse(responseCode = "200", description = "before and after"),
-                @ApiResponse(responseCode = "400", description = "the position makes no sense"),
-                @ApiResponse(responseCode = "404", description = "no such group or partition"),
+                @ApiResponse(
+                        responseCode = "200",
+                        description = "The offsets before and after the reset."),
+                @ApiResponse(responseCode = "400", description = "The position is invalid."),
+                @ApiResponse(
+                        responseCode = "404",
+                        description = "The group or partition does not exist."),
                 @ApiResponse(
                         responseCode = "409",
-                        description = "the group has members, which the message names")
+                        description = "The group has active members. The message lists them.")
             })
     @PostMapping("/offsets:reset")
     OffsetReset reset(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
             @PathVariable("group") String name,
-            @Parameter(description = "only say what would change")
+            @Parameter(description = "Return the new offsets without committing them.")
                     @RequestParam(name = DryRun.NAME, defaultValue = "false")
                     boolean dryRun,
             @RequestBody Requests.OffsetReset asked) {
@@ -95,7 +101,7 @@ public final class GroupOffsetsController {
 
     private ResetTarget target(@Nullable String to) {
         if (to == null) {
-            throw Cluster.invalid("to is missing: say where the group is to go on");
+            throw Cluster.invalid("The field to is required. Specify the group's new position.");
         }
         try {
             return ResetTarget.parse(to, resets.nowMs()).in(cluster.image());
@@ -145,7 +151,7 @@ public final class GroupOffsetsController {
                 moved.isClamped()
                         ? "offset "
                                 + moved.wanted()
-                                + " is not in the log, which has "
+                                + " is outside the log's range of "
                                 + moved.startOffset()
                                 + " to "
                                 + moved.endOffset()
@@ -153,8 +159,8 @@ public final class GroupOffsetsController {
     }
 
     @Operation(
-            summary = "Forget a group",
-            description = "And all that it committed. Only without members.")
+            summary = "Delete a group",
+            description = "Also deletes its committed offsets. The group must have no members.")
     @DeleteMapping
     ResponseEntity<Void> delete(
             @PathVariable("cluster") String clusterId, @PathVariable("group") String name) {
@@ -163,8 +169,8 @@ public final class GroupOffsetsController {
     }
 
     @Operation(
-            summary = "Forget what a group committed in a topic",
-            description = "Only while no member reads the topic.")
+            summary = "Delete a group's committed offsets for a topic",
+            description = "No member of the group may be subscribed to the topic.")
     @DeleteMapping("/offsets/{topic}")
     ResponseEntity<Void> forget(
             @PathVariable("cluster") String clusterId,
@@ -176,8 +182,8 @@ public final class GroupOffsetsController {
     }
 
     @Operation(
-            summary = "Forget what a group committed in a partition",
-            description = "Only while no member reads the topic.")
+            summary = "Delete a group's committed offset for a partition",
+            description = "No member of the group may be subscribed to the topic.")
     @DeleteMapping("/offsets/{topic}/partitions/{partition}")
     ResponseEntity<Void> forget(
             @PathVariable("cluster") String clusterId,

@@ -72,10 +72,9 @@ public final class GroupResets {
         partitions.removeIf(each -> isGone(each, committed));
         if (partitions.isEmpty()) {
             throw Cluster.invalid(
-                    "there is no partition to reset: group "
+                    "There is no partition to reset: group "
                             + group.group()
-                            + " has committed nothing that is still there, so name topics or"
-                            + " partitions");
+                            + " has no committed offsets in existing topics. Specify topics or partitions.");
         }
         partitions.forEach(this::require);
         return plan(target, partitions, committed, likeGroup);
@@ -148,7 +147,7 @@ public final class GroupResets {
                                 ? objection
                                 : new Rejected(
                                         Rejection.UNKNOWN_TOPIC_OR_PARTITION,
-                                        "partition " + partition + " has been deleted")));
+                                        "Partition " + partition + " has been deleted.")));
     }
 
     private @Nullable Long value(@Nullable Answer<Long> answer) {
@@ -198,13 +197,13 @@ public final class GroupResets {
                 Cluster.problem(
                         new Rejected(
                                 Rejection.NON_EMPTY_GROUP,
-                                "group "
+                                "Group "
                                         + group.group()
-                                        + " is in use: stop its "
+                                        + " is active. Stop its "
                                         + members.size()
                                         + (members.size() == 1 ? " consumer (" : " consumers (")
                                         + named
                                         + (clients.size() > MEMBERS_NAMED_MAX ? ", …" : "")
-                                        + "), then try again")));
+                                        + ") and retry.")));
     }
 }

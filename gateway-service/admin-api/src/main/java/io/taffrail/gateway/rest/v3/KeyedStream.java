@@ -88,12 +88,14 @@ final class KeyedStream {
             }
         } catch (JsonStream.Malformed e) {
             throw new ProblemException(
-                    Problem.badRequest("record " + records.size() + ": " + e.getMessage()));
+                    Problem.badRequest(
+                            "Record " + records.size() + " cannot be parsed: " + e.getMessage()));
         } catch (RecordBody.Malformed e) {
             throw new ProblemException(e.problem());
         }
         if (records.isEmpty()) {
-            throw new ProblemException(RecordSender.payload("the body has no record"));
+            throw new ProblemException(
+                    RecordSender.payload("The request body contains no records."));
         }
         return records;
     }

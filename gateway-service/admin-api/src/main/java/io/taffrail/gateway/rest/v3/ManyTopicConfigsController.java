@@ -76,13 +76,14 @@ public final class ManyTopicConfigsController {
         cluster.image(clusterId);
         List<Requests.TopicAlterations> data = asked.data();
         if (data == null) {
-            throw Cluster.invalid("data is missing: it is the list of topics and their changes");
+            throw Cluster.invalid(
+                    "The field data is required. It lists the topics and their changes.");
         }
         Map<String, List<ConfigChange>> changes = new LinkedHashMap<>();
         for (Requests.TopicAlterations each : data) {
             String topic = each.topicName();
             if (topic == null) {
-                throw Cluster.invalid("one of the topics in data has no topic_name");
+                throw Cluster.invalid("Each entry in data requires a topic_name.");
             }
             cluster.topic(clusterId, topic);
             List<ConfigChange> ofTopic =

@@ -155,13 +155,20 @@ public final class PartitionTransactionsController {
 
     @Operation(
             summary = "Abort a hanging transaction",
-            description = "Has the leader write its end, since no coordinator will.",
+            description =
+                    "Writes an abort marker to the partition for a transaction that no"
+                            + " coordinator tracks.",
             responses = {
-                @ApiResponse(responseCode = "204", description = "aborted in this partition"),
-                @ApiResponse(responseCode = "404", description = "the producer has none open"),
+                @ApiResponse(
+                        responseCode = "204",
+                        description = "The transaction was aborted in this partition."),
+                @ApiResponse(
+                        responseCode = "404",
+                        description = "The producer has no open transaction in this partition."),
                 @ApiResponse(
                         responseCode = "409",
-                        description = "a coordinator knows it: abort it by its transactional id")
+                        description =
+                                "A coordinator tracks the transaction. Abort it by its transactional id.")
             })
     @DeleteMapping("/{partition}/transactions/{producer}")
     ResponseEntity<Void> abort(
@@ -180,21 +187,22 @@ public final class PartitionTransactionsController {
                                 .orElseThrow(() ->
                                         Cluster.notFound(
                                                 404,
-                                                "producer "
+                                                "Producer "
                                                         + producerId
                                                         + " has no open transaction in "
-                                                        + partition));
+                                                        + partition
+                                                        + "."));
         String id = ids(List.of(found)).get(producerId);
         if (id != null) {
             throw new ProblemException(
                     Problem.of(
                             new Rejected(
                                     Rejection.INVALID_TXN_STATE,
-                                    "the transaction of producer "
+                                    "The transaction of producer "
                                             + producerId
-                                            + " does not hang: its coordinator knows it as "
+                                            + " is not hanging: its coordinator tracks it as "
                                             + id
-                                            + ", by which it can be aborted everywhere")));
+                                            + ". Abort it by that transactional id.")));
         }
         cluster.carryOut(cluster.transactionDirectory().abort(partition, found));
         return ResponseEntity.noContent().build();

@@ -100,15 +100,15 @@ public final class PartitionsController {
         if (!partition.hasReplica(broker)) {
             throw Cluster.notFound(
                     404,
-                    "broker "
+                    "Broker "
                             + broker
                             + " has no replica of "
                             + name
                             + "-"
                             + number
-                            + ": brokers "
+                            + ". The replicas are on brokers "
                             + partition.replicas()
-                            + " have");
+                            + ".");
         }
         return replica(partition, broker, name, clusterId, Addresses.of(request, clusterId));
     }
@@ -129,13 +129,13 @@ public final class PartitionsController {
         Isolation known = Isolation.parse(isolation);
         if (known == null) {
             throw Cluster.invalid(
-                    "isolation=" + isolation + " is not known: use " + Isolation.NAMES);
+                    "Unknown isolation '" + isolation + "'. Use " + Isolation.NAMES + ".");
         }
         if (!type.matches("(?i)|earliest|latest|earliest_and_latest")) {
             throw Cluster.invalid(
-                    "offset_type="
+                    "Unknown offset_type '"
                             + type
-                            + " is not known: use earliest, latest or earliest_and_latest");
+                            + "'. Use earliest, latest or earliest_and_latest.");
         }
         var key = new TopicPartition(name, number);
         boolean isEarliest = !type.equalsIgnoreCase("latest");

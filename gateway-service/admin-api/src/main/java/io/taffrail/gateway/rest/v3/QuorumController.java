@@ -57,10 +57,12 @@ public final class QuorumController {
         Integer port = asked.port();
         if (id == null || host == null || port == null) {
             throw Cluster.invalid(
-                    "controller_id, host and port name the controller to add and where it listens for the others: one of them is missing");
+                    "The fields controller_id, host and port are required. They"
+                            + " identify the new voter and its quorum listener.");
         }
         if (port < 1 || port > PORT_MAX) {
-            throw Cluster.invalid("port " + port + " is not in 1.." + PORT_MAX);
+            throw Cluster.invalid(
+                    "Port " + port + " is out of range. Use a port from 1 to " + PORT_MAX + ".");
         }
         cluster.answer(cluster.operations().addVoter(id, host, port));
         return get(request, clusterId);

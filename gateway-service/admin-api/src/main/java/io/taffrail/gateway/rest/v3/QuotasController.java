@@ -71,8 +71,8 @@ public final class QuotasController {
         boolean isForNobody = entity.equals(new QuotaEntity(null, null, null));
         if (values == null || values.isEmpty() || isForNobody) {
             throw Cluster.invalid(
-                    "user, client_id or ip says whom the quotas are for, and quotas has their"
-                            + " values: one of them is missing");
+                    "Specify the entity with user, client_id or ip, and at least one"
+                            + " value in quotas.");
         }
         cluster.carryOut(
                 cluster.accessAdmin().setQuotas(entity, values),

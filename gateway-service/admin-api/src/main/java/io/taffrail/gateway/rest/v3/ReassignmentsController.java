@@ -76,7 +76,7 @@ public final class ReassignmentsController {
         PartitionImage partition = cluster.partition(clusterId, name, number);
         if (!partition.isReassigning()) {
             throw Cluster.notFound(
-                    404, "partition " + name + "-" + number + " is not being reassigned");
+                    404, "Partition " + name + "-" + number + " is not being reassigned.");
         }
         return resource(name, partition, clusterId, Addresses.of(request, clusterId));
     }
@@ -93,7 +93,8 @@ public final class ReassignmentsController {
         List<Integer> replicas = asked.replicas();
         if (replicas == null) {
             throw Cluster.invalid(
-                    "replicas is missing: name the brokers, the preferred leader first; DELETE goes back");
+                    "The field replicas is required. List the broker ids, with the"
+                            + " preferred leader first. To cancel a reassignment, use DELETE.");
         }
         change(new Move(new TopicPartition(name, number), replicas), asked.mayResize());
         return resource(
@@ -160,7 +161,7 @@ public final class ReassignmentsController {
     private static List<Move> moves(Requests.Reassignments asked) {
         List<Requests.Reassignment> data = asked.data();
         if (data == null) {
-            throw Cluster.invalid("data is missing: it is the list of reassignments");
+            throw Cluster.invalid("The field data is required. It lists the reassignments.");
         }
         List<Move> moves = new ArrayList<>();
         for (Requests.Reassignment one : data) {

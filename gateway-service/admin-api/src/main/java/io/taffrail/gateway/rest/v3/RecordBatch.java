@@ -155,21 +155,24 @@ final class RecordBatch {
         Set<String> ids = new HashSet<>();
         while (array.next()) {
             if (!array.isObject()) {
-                throw refused("entry " + entries.size() + " is not an object");
+                throw refused("Entry " + entries.size() + " is not a JSON object.");
             }
             String id = id(body, array, entries.size());
             if (!ids.add(id)) {
-                throw refused("id " + id + " is given twice: each entry needs its own");
+                throw refused(
+                        "The id "
+                                + id
+                                + " occurs more than once. Each entry requires a unique id.");
             }
             entries.add(entry(id, body, array));
         }
         if (entries.isEmpty() || entries.size() > ENTRIES_MAX) {
             throw refused(
-                    "the batch has "
+                    "The batch has "
                             + entries.size()
-                            + " entries, and may have 1 to "
+                            + " entries, but must have 1 to "
                             + ENTRIES_MAX
-                            + ": send more as a stream to /records");
+                            + ". To send more, stream them to /records.");
         }
         return entries;
     }
@@ -193,7 +196,12 @@ final class RecordBatch {
                 }
             }
         }
-        throw refused("entry " + index + " has no id: give a string of 1 to " + ID_CHARS_MAX);
+        throw refused(
+                "Entry "
+                        + index
+                        + " has no valid id. Use a string of 1 to "
+                        + ID_CHARS_MAX
+                        + " characters.");
     }
 
     private static JsonArray array(byte[] body) {
@@ -207,13 +215,14 @@ final class RecordBatch {
         }
         JsonFault fault = JsonFault.of(body, 0, body.length);
         if (fault != null) {
-            throw new ProblemException(Problem.badRequest("the body is not JSON at " + fault));
+            throw new ProblemException(
+                    Problem.badRequest("The request body is not JSON at " + fault));
         }
-        throw refused("the body is not a JSON object with a list \"entries\"");
+        throw refused("The request body must be a JSON object with an \"entries\" array.");
     }
 
     private static ProblemException refused(String detail) {
         return new ProblemException(
-                new Problem(422, 42208, "produce-batch", "Bad batch", detail, false));
+                new Problem(422, 42208, "produce-batch", "Invalid batch", detail, false));
     }
 }

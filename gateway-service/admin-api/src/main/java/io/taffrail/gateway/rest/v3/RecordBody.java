@@ -94,9 +94,9 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
             throw new Malformed(
                     "Unrecognized field: "
                             + stranger
-                            + " is not a member of a record, and there is no value: write"
-                            + " {\"value\":{\"type\":\"JSON\",\"data\":..}}, and \"value\":null for a"
-                            + " tombstone");
+                            + ", and the record has no value. Use"
+                            + " {\"value\":{\"type\":\"JSON\",\"data\":..}}, or \"value\":null"
+                            + " for a tombstone.");
         }
         return new RecordBody(
                 new NewRecord(
@@ -113,7 +113,9 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
         String name = member.name();
         if (!member.isObject()) {
             throw new Malformed(
-                    name + " is not an object: write {\"type\":\"STRING\",\"data\":..}");
+                    "The "
+                            + name
+                            + " must be an object such as {\"type\":\"STRING\",\"data\":..}.");
         }
         String type = null;
         JsonObject data = null;
@@ -131,10 +133,11 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
                         : SchemaOfData.without(member, type);
         if (data == null) {
             throw new Malformed(
-                    name
-                            + " has no data: write {\"type\":\""
+                    "The "
+                            + name
+                            + " has no data. Use {\"type\":\""
                             + found.name()
-                            + "\",\"data\":..}, and \"data\":null for none");
+                            + "\",\"data\":..}, with \"data\":null for a null value.");
         }
         return new Data(found, data.isNull() ? null : bytes(name, found, data));
     }
@@ -147,7 +150,7 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
         try {
             return schema.encoder().ofJson(data.raw());
         } catch (Misfit e) {
-            throw Malformed.payload("the " + name + " " + e.getMessage());
+            throw Malformed.payload("The " + name + " " + e.getMessage());
         }
     }
 
@@ -159,7 +162,11 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
             case "STRING" -> {
                 if (!data.isString()) {
                     throw Malformed.payload(
-                            "data of " + name + " is " + data.text() + ": STRING is a string");
+                            "The data of the "
+                                    + name
+                                    + " is "
+                                    + data.text()
+                                    + ", but type STRING requires a JSON string.");
                 }
                 return data.text().getBytes(StandardCharsets.UTF_8);
             }
@@ -167,27 +174,27 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
                 byte[] bytes = data.isString() ? LenientBase64.decode(data.text()) : null;
                 if (bytes == null) {
                     throw new Malformed(
-                            "data of "
+                            "The data of the "
                                     + name
-                                    + " is not a base64 string: use STRING for text, or encode it");
+                                    + " is not a base64 string. Encode it, or use type STRING for text.");
                 }
                 return bytes;
             }
             default ->
                     throw Malformed.payload(
-                            "type "
+                            "Unknown type "
                                     + type
-                                    + " of "
+                                    + " for the "
                                     + name
-                                    + " is not known: use BINARY, JSON, STRING, AVRO, JSONSCHEMA or"
-                                    + " PROTOBUF");
+                                    + ". Use BINARY, JSON, STRING, AVRO, JSONSCHEMA or PROTOBUF.");
         }
     }
 
     private static List<RecordHeader> headers(JsonObject member, byte[] bytes) throws Malformed {
         if (!member.isArray()) {
             throw new Malformed(
-                    "headers is not a list: write [{\"name\":\"n\",\"value\":\"base64\"}]");
+                    "The field headers must be an array such as"
+                            + " [{\"name\":\"n\",\"value\":\"base64\"}].");
         }
         List<RecordHeader> headers = new ArrayList<>();
         JsonArray each = member.array();
@@ -207,7 +214,7 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
                 if (members.name().equals("name") && members.isString()) {
                     name = members.text();
                 } else if (members.name().equals("value")) {
-                    value = members.isNull() ? null : bytes("a header", "BINARY", members.member());
+                    value = members.isNull() ? null : bytes("header", "BINARY", members.member());
                 } else {
                     isKnown &= members.isNull();
                 }
@@ -215,7 +222,9 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
         }
         if (name == null || !isKnown) {
             throw new Malformed(
-                    "headers has " + at.text() + ": write {\"name\":\"n\",\"value\":\"base64\"}");
+                    "Invalid entry "
+                            + at.text()
+                            + " in headers. Use {\"name\":\"n\",\"value\":\"base64\"}.");
         }
         return new RecordHeader(name, value);
     }
@@ -223,7 +232,8 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
     private static int partition(JsonObject member) throws Malformed {
         Long number = member.isString() ? null : member.integer();
         if (number == null || number < 0 || number > Integer.MAX_VALUE) {
-            throw new Malformed("partition_id is " + member.text() + ": give a number from 0");
+            throw new Malformed(
+                    "Invalid partition_id " + member.text() + ". Use a non-negative integer.");
         }
         return number.intValue();
     }
@@ -232,7 +242,9 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
         Long timestampMs = Timestamps.parse(member.text());
         if (timestampMs == null || timestampMs < 0) {
             throw new Malformed(
-                    "timestamp is " + member.text() + ": give one such as 2026-11-20T10:00:00Z");
+                    "Invalid timestamp "
+                            + member.text()
+                            + ". Use a time such as 2026-11-20T10:00:00Z.");
         }
         return timestampMs;
     }

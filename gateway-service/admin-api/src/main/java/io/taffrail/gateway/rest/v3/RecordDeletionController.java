@@ -56,24 +56,29 @@ public final class RecordDeletionController {
     @Operation(
             summary = "Delete the oldest records of a topic",
             description =
-                    "Says for each partition how many records go. \"before\" is latest (all records),"
-                            + " an offset, @TIME (ISO 8601 or milliseconds), a duration back from now"
-                            + " such as 10m or PT1H, or an offset for each partition such as"
-                            + " orders:0=42,1=17. \"partitions\" chooses some of them.",
+                    "Returns the number of deleted records for each partition."
+                            + " \"before\" is latest (all records), an offset, @TIME (ISO 8601"
+                            + " or epoch milliseconds), a duration before now such as 10m or"
+                            + " PT1H, or an offset per partition such as orders:0=42,1=17."
+                            + " \"partitions\" restricts the deletion to those partitions.",
             responses = {
-                @ApiResponse(responseCode = "200", description = "what goes"),
+                @ApiResponse(
+                        responseCode = "200",
+                        description = "The deleted range of each partition."),
                 @ApiResponse(
                         responseCode = "400",
                         description =
-                                "the position makes no sense, or the topic is compacted or internal"),
-                @ApiResponse(responseCode = "404", description = "no such topic or partition")
+                                "The position is invalid, or the topic is compacted or internal."),
+                @ApiResponse(
+                        responseCode = "404",
+                        description = "The topic or partition does not exist.")
             })
     @PostMapping
     OperationResources.RecordDeletion delete(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
             @PathVariable("topic") String name,
-            @Parameter(description = "only say what would be deleted")
+            @Parameter(description = "Return what would be deleted without deleting it.")
                     @RequestParam(name = DryRun.NAME, defaultValue = "false")
                     boolean dryRun,
             @RequestBody Requests.RecordDeletion asked) {
@@ -98,7 +103,8 @@ public final class RecordDeletionController {
     private ResetTarget target(@Nullable String before) {
         if (before == null) {
             throw Cluster.invalid(
-                    "before is missing: say which record is the first to stay, or latest for none");
+                    "The field before is required. Specify the first record to keep,"
+                            + " or latest to delete all records.");
         }
         try {
             return PurgeRule.parse(before, groups.nowMs()).in(cluster.image());
@@ -125,7 +131,8 @@ public final class RecordDeletionController {
                     PurgeRule.wanted(
                             target, partition, end, since == null ? null : Cluster.given(since));
             if (wanted == null) {
-                throw Cluster.invalid("no offset is given for " + partition + ": give one");
+                throw Cluster.invalid(
+                        "The field before has no offset for " + partition + ". Add one.");
             }
             var log = new ShortenedLog(partition, start, end, wanted);
             String objection = PurgeRule.objection(log);
@@ -150,10 +157,11 @@ public final class RecordDeletionController {
             for (TopicPartition each : given.nextOffsets().keySet()) {
                 if (!each.topic().equals(topic.name())) {
                     throw Cluster.invalid(
-                            "before names a partition of "
+                            "The field before names a partition of topic "
                                     + each.topic()
-                                    + ", and the path is about "
-                                    + topic.name());
+                                    + ", but the path names topic "
+                                    + topic.name()
+                                    + ".");
                 }
                 cluster.partition(clusterId, each.topic(), each.partition());
             }
@@ -196,7 +204,7 @@ public final class RecordDeletionController {
             refuse(
                     new Rejected(
                             first.reason(),
-                            "%d of %d partitions were not shortened (%s): %s"
+                            "Records were not deleted from %d of %d partitions (%s): %s"
                                     .formatted(
                                             refused.size(),
                                             firstKept.size(),

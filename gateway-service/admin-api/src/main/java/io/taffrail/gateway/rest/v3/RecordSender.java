@@ -72,7 +72,9 @@ public record RecordSender(
                     1,
                     new Rejected(
                             Rejection.INVALID_RECORD,
-                            "topic " + topic.name() + " is compacted and the record has no key"));
+                            "Topic "
+                                    + topic.name()
+                                    + " is compacted, so each record requires a key."));
             return;
         }
         recordsIn.accept(1);

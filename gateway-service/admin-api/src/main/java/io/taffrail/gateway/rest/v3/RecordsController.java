@@ -45,7 +45,7 @@ public final class RecordsController {
 
     /** 200 once the first byte is read, whatever becomes of the records: each has its own code. */
     @PostMapping("/records")
-    @Operation(summary = "Append records, as a stream of JSON objects")
+    @Operation(summary = "Produce records from a stream of JSON objects")
     void stream(
             HttpServletRequest request,
             HttpServletResponse response,
@@ -115,15 +115,15 @@ public final class RecordsController {
             }
         } catch (JsonStream.Malformed e) {
             String detail =
-                    "record "
+                    "Record "
                             + count
-                            + " cannot be read, and nothing behind it was: "
+                            + " cannot be parsed, and the rest of the request was not read: "
                             + e.getMessage();
             window.endWith(e.isTooLong() ? Problem.tooLarge(detail) : Problem.badRequest(detail));
             return;
         }
         if (count == 0) {
-            window.endWith(RecordSender.payload("the body has no record"));
+            window.endWith(RecordSender.payload("The request body contains no records."));
         }
     }
 
@@ -147,7 +147,7 @@ public final class RecordsController {
 
     /** 207 with what became of each entry. */
     @PostMapping("/records:batch")
-    @Operation(summary = "Append up to ten records, each with an id that its outcome is told by")
+    @Operation(summary = "Produce up to ten records, each with an id that identifies its result")
     void batch(
             HttpServletRequest request,
             HttpServletResponse response,

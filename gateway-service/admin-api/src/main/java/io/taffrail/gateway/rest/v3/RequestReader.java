@@ -88,12 +88,14 @@ public final class RequestReader extends AbstractHttpMessageConverter<Object> {
         byte[] text = text(message);
         JsonFault fault = JsonFault.of(text, 0, text.length);
         if (fault != null) {
-            throw new ProblemException(Problem.badRequest("the body is not JSON at " + fault));
+            throw new ProblemException(
+                    Problem.badRequest("The request body is not JSON at " + fault));
         }
         try {
             Object request = JSON.readValue(text, type);
             if (request == null) {
-                throw new ProblemException(Problem.badRequest("the body is null: send an object"));
+                throw new ProblemException(
+                        Problem.badRequest("The request body is null. Send a JSON object."));
             }
             return request;
         } catch (UnrecognizedPropertyException e) {
@@ -102,7 +104,10 @@ public final class RequestReader extends AbstractHttpMessageConverter<Object> {
             throw new ProblemException(Problem.badRequest(mismatch(e)));
         } catch (JacksonException e) {
             throw new ProblemException(
-                    Problem.badRequest(path(e) + " is longer or larger than anything that fits"));
+                    Problem.badRequest(
+                            "The value of "
+                                    + path(e)
+                                    + " exceeds the size limit of the JSON parser."));
         }
     }
 
@@ -123,7 +128,8 @@ public final class RequestReader extends AbstractHttpMessageConverter<Object> {
             return body.bytes();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ProblemException(Problem.overloaded("the gateway is shutting down"));
+            throw new ProblemException(
+                    Problem.overloaded("The gateway is shutting down. Retry the request."));
         }
     }
 
@@ -134,24 +140,24 @@ public final class RequestReader extends AbstractHttpMessageConverter<Object> {
                         .collect(Collectors.toCollection(TreeSet::new))
                         .stream()
                         .collect(Collectors.joining(", "));
-        return "Unrecognized field: " + path(e) + " is not known here: use " + known;
+        return "Unrecognized field: " + path(e) + ". The valid fields are " + known + ".";
     }
 
     private static String mismatch(DatabindException e) {
         String path = path(e);
-        String what = path.isEmpty() ? "the body" : path;
+        String what = path.isEmpty() ? "the request body" : path;
         String found = e instanceof InvalidFormatException format ? " " + format.getValue() : "";
         Class<?> wanted =
                 e instanceof MismatchedInputException other ? other.getTargetType() : null;
-        return what + found + " is not what belongs here: give " + inWords(wanted);
+        return "Invalid value" + found + " for " + what + ". Expected " + inWords(wanted) + ".";
     }
 
     private static String inWords(@Nullable Class<?> type) {
         if (type == null) {
-            return "a value of another kind";
+            return "a value of another type";
         }
         if (type == Integer.class || type == int.class || type == Long.class) {
-            return "a whole number";
+            return "an integer";
         }
         if (type == Boolean.class || type == boolean.class) {
             return "true or false";
@@ -159,7 +165,7 @@ public final class RequestReader extends AbstractHttpMessageConverter<Object> {
         if (type == String.class) {
             return "a string";
         }
-        return Collection.class.isAssignableFrom(type) ? "a list" : "an object";
+        return Collection.class.isAssignableFrom(type) ? "an array" : "an object";
     }
 
     /** Where it stands, such as {@code data[1].name}. */

@@ -15,8 +15,7 @@ final class Requests {
     /** The partition that those two name; each must be given. */
     static TopicPartition partition(@Nullable String topic, @Nullable Integer partition) {
         if (topic == null || partition == null) {
-            throw Cluster.invalid(
-                    "a partition is named by topic_name and partition_id, and one of them is missing");
+            throw Cluster.invalid("Each partition requires both topic_name and partition_id.");
         }
         return new TopicPartition(topic, partition);
     }

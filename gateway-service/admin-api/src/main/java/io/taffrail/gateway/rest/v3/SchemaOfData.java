@@ -66,10 +66,11 @@ final class SchemaOfData {
         }
         if (chosen == null) {
             throw Malformed.payload(
-                    member.name()
-                            + (type == null ? " has no type" : " names no schema")
-                            + ", and its subject has no schema: add schema or schema_id, or use type"
-                            + " BINARY, JSON or STRING");
+                    "The "
+                            + member.name()
+                            + (type == null ? " has no type" : " specifies no schema")
+                            + ", and its subject has no schema. Add schema or schema_id, or use"
+                            + " type BINARY, JSON or STRING.");
         }
         return new DataType(RequestSchemas.nameOf(chosen.type()), chosen);
     }
@@ -77,7 +78,12 @@ final class SchemaOfData {
     private static int number(JsonObject member) throws Malformed {
         Long number = member.isString() ? null : member.integer();
         if (number == null || number < 0 || number > Integer.MAX_VALUE) {
-            throw new Malformed(member.name() + " is " + member.text() + ": give a number from 0");
+            throw new Malformed(
+                    "Invalid "
+                            + member.name()
+                            + " "
+                            + member.text()
+                            + ". Use a non-negative integer.");
         }
         return number.intValue();
     }
@@ -90,12 +96,13 @@ final class SchemaOfData {
                     members.name().startsWith("schema") || members.name().startsWith("subject");
             if (isOfSchema && !members.isNull()) {
                 throw Malformed.payload(
-                        members.name()
-                                + " of "
+                        "The field "
+                                + members.name()
+                                + " of the "
                                 + member.name()
                                 + " has no effect with type "
                                 + type
-                                + ": use AVRO, JSONSCHEMA or PROTOBUF, or leave it out");
+                                + ". Remove it, or use type AVRO, JSONSCHEMA or PROTOBUF.");
             }
         }
         return new DataType(type, null);

@@ -167,7 +167,7 @@ public final class StrayLogsController {
                                                 .formatted(broker, path)));
         if (!stray.isLog()) {
             throw Cluster.invalid(
-                    "%s on broker %d has no log segments. Move or remove it by hand."
+                    "%s on broker %d has no log segments. Move or remove it manually."
                             .formatted(path, broker));
         }
         return StrayLog.of(broker, stray);

@@ -70,7 +70,7 @@ public final class TopicConfigsController {
         cluster.topic(clusterId, topic);
         ConfigKey key = TopicConfigs.all().find(name);
         if (key == null) {
-            throw Cluster.notFound(404, "topics have no setting " + name);
+            throw Cluster.notFound(404, "Unknown topic setting " + name + ".");
         }
         return resource(
                 cluster.configs().topicValue(topic, key),

@@ -59,8 +59,9 @@ public final class TopicDefinitionsController {
     @Operation(
             summary = "Export all topics",
             description =
-                    "Name, partitions, replicas, and the settings that each topic has of its own."
-                            + " Topics of the cluster itself are left out.")
+                    "Returns the name, partition count, replication factor and"
+                            + " configuration overrides of each topic. Internal topics are"
+                            + " excluded.")
     @GetMapping
     void exportAll(HttpServletResponse response, @PathVariable("cluster") String clusterId)
             throws IOException {
@@ -95,11 +96,11 @@ public final class TopicDefinitionsController {
     @Operation(
             summary = "Import topics",
             description =
-                    "Creates topics that are missing, adds partitions, and gives topics the settings"
-                            + " that the file has. Topics that the file does not name stay as they"
-                            + " are, and none is deleted. Everything is checked first: when one part"
-                            + " cannot be done, nothing is changed, and the message names its line."
-                            + " Members that are left out change nothing.",
+                    "Creates missing topics, adds partitions and applies the settings"
+                            + " in the file. Topics that are not in the file are unchanged, and"
+                            + " no topic is deleted. The whole file is validated first: if any"
+                            + " part is invalid, nothing changes and the error names the line."
+                            + " Omitted fields keep their current values.",
             requestBody =
                     @RequestBody(
                             required = true,
@@ -108,16 +109,19 @@ public final class TopicDefinitionsController {
                                             mediaType = "application/json",
                                             examples = @ExampleObject(EXAMPLE))),
             responses = {
-                @ApiResponse(responseCode = "200", description = "what has changed"),
+                @ApiResponse(responseCode = "200", description = "The changes that were applied."),
                 @ApiResponse(
                         responseCode = "400",
-                        description = "the line that cannot be imported, and why")
+                        description =
+                                "The file is invalid. The message names the line and the cause.")
             })
     @PutMapping(produces = "application/json")
     TopicImport importAll(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
-            @Parameter(description = "only say what would change")
+            @Parameter(
+                            description =
+                                    "Validate the file and return the changes without applying them.")
                     @RequestParam(name = DryRun.NAME, defaultValue = "false")
                     boolean dryRun)
             throws IOException, InterruptedException {
@@ -126,13 +130,17 @@ public final class TopicDefinitionsController {
 
     @Operation(
             summary = "Import a topic",
-            description = "As with many topics. The file has one, with the name of the path.")
+            description =
+                    "Like the import of all topics, but the file must contain exactly the"
+                            + " topic in the path.")
     @PutMapping(path = "/{topic}", produces = "application/json")
     TopicImport importOne(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
             @PathVariable("topic") String name,
-            @Parameter(description = "only say what would change")
+            @Parameter(
+                            description =
+                                    "Validate the file and return the changes without applying them.")
                     @RequestParam(name = DryRun.NAME, defaultValue = "false")
                     boolean dryRun)
             throws IOException, InterruptedException {
@@ -140,14 +148,14 @@ public final class TopicDefinitionsController {
         boolean isOfPath = topics.size() == 1 && topics.getFirst().name().equals(name);
         if (!isOfPath) {
             throw Cluster.invalid(
-                    "the path is about topic "
+                    "The path names topic "
                             + name
-                            + ", and the file about "
+                            + ", but the file defines "
                             + topics.stream()
                                     .limit(OBJECTIONS_NAMED_MAX)
                                     .map(TopicDefinition::name)
                                     .collect(Collectors.joining(", "))
-                            + ": name the same topic in both, or leave it out of the path");
+                            + ". Use the same topic in both, or remove the topic from the path.");
         }
         return apply(request, clusterId, topics, dryRun);
     }

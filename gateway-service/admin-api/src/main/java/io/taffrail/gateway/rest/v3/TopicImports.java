@@ -31,7 +31,7 @@ public final class TopicImports {
 
     private static final int DEFAULT = -1;
     private static final String GO_ON =
-            "; what was done before stays, and the same file can be sent again to go on";
+            " (Earlier changes remain in effect. Import the same file again to continue.)";
 
     private final Cluster cluster;
 

@@ -103,7 +103,9 @@ public final class TopicsController {
             @RequestBody Requests.TopicChange asked) {
         Integer count = asked.partitionsCount();
         if (count == null) {
-            throw Cluster.invalid("partitions_count is missing: it is what can be changed here");
+            throw Cluster.invalid(
+                    "The field partitions_count is required. It is the only property that this"
+                            + " route can change.");
         }
         TopicImage before = cluster.topic(clusterId, name);
         if (before.partitions().size() != count) {
@@ -126,13 +128,14 @@ public final class TopicsController {
     private static ClusterAdmin.NewTopic newTopic(Requests.NewTopic asked) {
         String name = asked.topicName();
         if (name == null) {
-            throw Cluster.invalid("topic_name is missing: name the topic");
+            throw Cluster.invalid("The field topic_name is required.");
         }
         Map<Integer, List<Integer>> assignments = asked.replicasAssignments();
         Map<String, String> configs = new LinkedHashMap<>();
         for (var config : orEmpty(asked.configs())) {
             if (config.name() == null) {
-                throw Cluster.invalid("one of the configs of topic " + name + " has no name");
+                throw Cluster.invalid(
+                        "Each entry in configs of topic " + name + " requires a name.");
             }
             if (config.value() != null) {
                 configs.put(config.name(), config.value());
@@ -141,7 +144,11 @@ public final class TopicsController {
         int replication = orDefault(asked.replicationFactor());
         if (replication != (short) replication) {
             throw Cluster.invalid(
-                    "replication_factor " + replication + " is above " + Short.MAX_VALUE);
+                    "replication_factor "
+                            + replication
+                            + " is out of range. The limit is "
+                            + Short.MAX_VALUE
+                            + ".");
         }
         return new ClusterAdmin.NewTopic(
                 name,

@@ -68,18 +68,26 @@ public final class TransactionsController {
 
     @Operation(
             summary = "List transactions",
-            description = "The latest of each transactional id that the caller may describe.")
+            description =
+                    "Returns the latest transaction of each transactional id that the caller"
+                            + " is authorized to describe.")
     @GetMapping
     Listing<Transaction> list(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
-            @Parameter(description = "open for all that are, or a state such as complete_commit")
+            @Parameter(
+                            description =
+                                    "Filter by state: open for all open transactions, or a state such as complete_commit.")
                     @RequestParam(name = "state", defaultValue = "")
                     String state,
-            @Parameter(description = "only those that are open for longer, such as 10m")
+            @Parameter(
+                            description =
+                                    "Only transactions that have been open for longer than this duration, such as 10m.")
                     @RequestParam(name = "older_than", defaultValue = "")
                     String olderThan,
-            @Parameter(description = "a regular expression for the whole transactional id")
+            @Parameter(
+                            description =
+                                    "A regular expression that must match the entire transactional id.")
                     @RequestParam(name = "id", defaultValue = "")
                     String idPattern) {
         cluster.image(clusterId);
@@ -125,10 +133,10 @@ public final class TransactionsController {
                         .toList();
         if (known.isEmpty()) {
             throw Cluster.invalid(
-                    "state="
+                    "Unknown state '"
                             + text
-                            + " is not known: use open, ongoing, prepare_commit, prepare_abort,"
-                            + " complete_commit, complete_abort or empty");
+                            + "'. Use open, ongoing, prepare_commit, prepare_abort,"
+                            + " complete_commit, complete_abort or empty.");
         }
         return known;
     }
@@ -150,15 +158,21 @@ public final class TransactionsController {
             // Said below, in words for a duration.
         }
         throw Cluster.invalid(
-                "older_than=" + text + " is not a duration: write it as 30s, 10m or PT1H");
+                "older_than=" + text + " is not a duration. Use a value such as 30s, 10m or PT1H.");
     }
 
     @Operation(
             summary = "Describe a transaction",
-            description = "With its partitions, and what it holds back from readers there.",
+            description =
+                    "Includes its partitions, and the number of records in each that"
+                            + " read_committed consumers cannot read yet.",
             responses = {
-                @ApiResponse(responseCode = "200", description = "the latest one of that id"),
-                @ApiResponse(responseCode = "404", description = "no such transactional id")
+                @ApiResponse(
+                        responseCode = "200",
+                        description = "The latest transaction of the transactional id."),
+                @ApiResponse(
+                        responseCode = "404",
+                        description = "The transactional id does not exist.")
             })
     @GetMapping("/{transaction}")
     Transaction get(
@@ -176,11 +190,11 @@ public final class TransactionsController {
         if (answer == null || isUnknown(answer)) {
             throw Cluster.notFound(
                     404,
-                    "there is no transactional id "
+                    "Transactional id "
                             + id
-                            + ": list them at /v3/clusters/"
+                            + " does not exist. List the transactions at /v3/clusters/"
                             + clusterId
-                            + "/transactions");
+                            + "/transactions.");
         }
         return Cluster.given(answer);
     }
@@ -232,12 +246,16 @@ public final class TransactionsController {
     @Operation(
             summary = "Abort a transaction",
             description =
-                    "Its records never show to readers of committed records, and its producer is"
-                            + " refused from then on.",
+                    "Its records never become visible to read_committed consumers, and"
+                            + " its producer is fenced.",
             responses = {
-                @ApiResponse(responseCode = "204", description = "aborted"),
-                @ApiResponse(responseCode = "404", description = "no such transactional id"),
-                @ApiResponse(responseCode = "409", description = "no transaction of it is open")
+                @ApiResponse(responseCode = "204", description = "The transaction was aborted."),
+                @ApiResponse(
+                        responseCode = "404",
+                        description = "The transactional id does not exist."),
+                @ApiResponse(
+                        responseCode = "409",
+                        description = "The transactional id has no open transaction.")
             })
     @DeleteMapping("/{transaction}")
     ResponseEntity<Void> abort(
@@ -249,10 +267,12 @@ public final class TransactionsController {
                     Problem.of(
                             new Rejected(
                                     Rejection.INVALID_TXN_STATE,
-                                    "transactional id "
+                                    "Transactional id "
                                             + id
-                                            + " has no open transaction: its last one is "
-                                            + upper(found.state()))));
+                                            + " has no open transaction. The state of its last"
+                                            + " transaction is "
+                                            + upper(found.state())
+                                            + ".")));
         }
         for (int attempt = 1; ; attempt++) {
             Answer<Done> answer = cluster.transactionDirectory().abort(id).join();

@@ -34,7 +34,9 @@ public final class UnknownPaths {
     /** For a path that leads nowhere. */
     public static Problem nothingAt(String path) {
         return Problem.notFound(
-                "there is nothing at " + path + ": /openapi.json lists what there is");
+                "There is no resource at "
+                        + path
+                        + ". See /openapi.json for the available routes.");
     }
 
     @ExceptionHandler
@@ -47,9 +49,11 @@ public final class UnknownPaths {
                         405,
                         "method-not-allowed",
                         "Method not allowed",
-                        failure.getMethod()
-                                + " is not possible here: use "
-                                + String.join(", ", methods),
+                        "Method "
+                                + failure.getMethod()
+                                + " is not allowed on this path. Use "
+                                + String.join(", ", methods)
+                                + ".",
                         false);
         ResponseEntity<?> answer = answer(problem, request);
         return ResponseEntity.status(answer.getStatusCode())

@@ -52,7 +52,7 @@ public final class UsersController {
         cluster.image(clusterId);
         String password = asked.password();
         if (password == null || password.isEmpty()) {
-            throw Cluster.invalid("password is missing: a user signs in with one");
+            throw Cluster.invalid("The field password is required and must not be empty.");
         }
         cluster.carryOut(
                 cluster.accessAdmin().setPassword(user, password),

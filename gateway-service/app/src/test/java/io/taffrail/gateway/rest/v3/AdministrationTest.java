@@ -181,7 +181,7 @@ class AdministrationTest {
         assertThat(
                         post(path + ":alter", "{\"data\":[{\"name\":\"a\",\"operation\":\"NO\"}]}")
                                 .body())
-                .contains("operation NO of a is neither SET nor DELETE");
+                .contains("Unknown operation NO for a. Use SET or DELETE");
     }
 
     @Test
@@ -196,7 +196,7 @@ class AdministrationTest {
                 .contains("\"broker_id\":1,\"is_leader\":true,\"is_in_sync\":true");
         assertThat(get(path + "/0/replicas/1").statusCode()).isEqualTo(200);
         assertThat(get(path + "/0/replicas/9").statusCode()).isEqualTo(404);
-        assertThat(get(path + "/2").body()).contains("it has 0 to 1");
+        assertThat(get(path + "/2").body()).contains("from 0 to 1");
     }
 
     @Test
@@ -261,9 +261,9 @@ class AdministrationTest {
                 "{\"0\":[1],\"1\":[1]}|201|\"partitions_count\":2",
                 "[{\"partition_id\":0,\"broker_ids\":[1]}]|201|\"partitions_count\":1",
                 "null|201|\"partitions_count\":1",
-                "{\"first\":[1]}|400|replicas_assignments first is not what belongs here",
-                "{\"0\":1}|400|give a list",
-                "3|400|give an object"
+                "{\"first\":[1]}|400|Invalid value first for replicas_assignments",
+                "{\"0\":1}|400|Expected an array",
+                "3|400|Expected an object"
             })
     void replicasArePlacedByAnObjectOrAList(String assignments, int status, String expected)
             throws Exception {
@@ -295,14 +295,14 @@ class AdministrationTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{\"topic_name\":\"x\",\"partition_count\":3}|422|partition_count is not known here",
-                "{\"topic_name\":\"x\",\"configs\":[{\"nam\":\"a\"}]}|422|configs[0].nam is not",
-                "{\"topic_name\":\"x\",\"partitions_count\":\"many\"}|400|partitions_count many is",
-                "{\"topic_name\":\"x\",\"configs\":{}}|400|give a list",
+                "{\"topic_name\":\"x\",\"partition_count\":3}|422|Unrecognized field: partition_count",
+                "{\"topic_name\":\"x\",\"configs\":[{\"nam\":\"a\"}]}|422|Unrecognized field: configs[0].nam",
+                "{\"topic_name\":\"x\",\"partitions_count\":\"many\"}|400|many for partitions_count",
+                "{\"topic_name\":\"x\",\"configs\":{}}|400|Expected an array",
                 "{\"topic_name\":\"x\",}|400|line 1, column 19: unexpected comma",
-                "[]|400|give an object",
-                "null|400|the body is null",
-                "``|400|the body is missing"
+                "[]|400|Expected an object",
+                "null|400|The request body is null",
+                "``|400|The request body is missing"
             })
     void whatARequestCannotMeanIsNamedAndNothingIsMade(String body, int status, String message)
             throws Exception {
@@ -324,7 +324,7 @@ class AdministrationTest {
         assertThat(answer.statusCode()).isEqualTo(400);
         assertThat(answer.body()).contains("\"error_code\":400").doesNotContain("Exception");
         HttpResponse<String> unnamed = post(CLUSTER + "/topics", "{}");
-        assertThat(unnamed.body()).contains("topic_name is missing");
+        assertThat(unnamed.body()).contains("topic_name is required");
     }
 
     @Test

@@ -93,10 +93,10 @@ class OffsetResetsTest {
                         "",
                         "{\"to\":\"fresh:0=1\",\"partitions\":[{\"topic_name\":\"fresh\",\"partition_id\":1}]}");
         assertThat(named.statusCode()).isEqualTo(400);
-        assertThat(named.body()).contains("no offset is given for [fresh-1]");
+        assertThat(named.body()).contains("no offset for [fresh-1]");
         var shift = reset("fresh", "", "{\"to\":\"+1\",\"topics\":[\"fresh\"]}");
         assertThat(shift.statusCode()).isEqualTo(400);
-        assertThat(shift.body()).contains("committed nothing in [fresh-1] to go +1 from");
+        assertThat(shift.body()).contains("no committed offset in [fresh-1] to shift by +1");
     }
 
     @Test
@@ -106,7 +106,7 @@ class OffsetResetsTest {
         assertThat(reset("clamped", "", "{\"to\":\"1\"}").body())
                 .contains("\"after\":2,")
                 .contains(
-                        "\"is_clamped\":true,\"note\":\"offset 1 is not in the log, which has 2 to"
+                        "\"is_clamped\":true,\"note\":\"offset 1 is outside the log's range of 2 to"
                                 + " 5\"");
         assertThat(reset("clamped", "", "{\"to\":\"+99\"}").body()).contains("\"after\":5,");
     }
@@ -119,8 +119,7 @@ class OffsetResetsTest {
         assertThat(refused.statusCode()).isEqualTo(409);
         assertThat(refused.body())
                 .contains("\"error_code\":409")
-                .contains(
-                        "group active is in use: stop its 1 consumer (client-m1), then try again");
+                .contains("Group active is active. Stop its 1 consumer (client-m1) and retry.");
         assertThat(reset("active", "?dry_run=true", "{\"to\":\"earliest\"}").statusCode())
                 .isEqualTo(409);
         assertThat(send("DELETE", "active", "").statusCode()).isEqualTo(409);
@@ -141,7 +140,7 @@ class OffsetResetsTest {
         var refused = client.send(request, BodyHandlers.ofString());
         assertThat(refused.headers().firstValue("Content-Type"))
                 .hasValue("application/problem+json");
-        assertThat(refused.body()).contains("\"status\":409", "stop its 1 consumer (client-m1)");
+        assertThat(refused.body()).contains("\"status\":409", "Stop its 1 consumer (client-m1)");
     }
 
     @Test
@@ -154,9 +153,9 @@ class OffsetResetsTest {
         assertThat(reset("there", "", "{\"to\":\"there:7=1\"}").statusCode()).isEqualTo(404);
         assertThat(reset("there", "", "{}").statusCode()).isEqualTo(400);
         assertThat(reset("there", "?dryrun=true", "{\"to\":\"latest\"}").body())
-                .contains("dryrun is not known");
+                .contains("Unknown query parameter dryrun");
         assertThat(reset("there", "", "{\"to\":\"soon\"}").body())
-                .contains("\"error_code\":400", "'soon' is not a position: use earliest");
+                .contains("\"error_code\":400", "'soon' is not a position. Use earliest");
         assertThat(reset("there", "?dry_run=perhaps", "{\"to\":\"latest\"}").statusCode())
                 .isEqualTo(400);
         assertThat(send("DELETE", "not", "").statusCode()).isEqualTo(404);

@@ -94,7 +94,7 @@ class OperationsTest {
     void whoLeavesOutWhatIsNeededIsToldWhat() throws Exception {
         gateway.cluster().addTopic("asked", 1);
         String path = CLUSTER + "/topics/asked/partitions/0/reassignment";
-        assertThat(send("PUT", path, "{}").body()).contains("replicas is missing");
+        assertThat(send("PUT", path, "{}").body()).contains("replicas is required");
         assertThat(
                         send(
                                         "POST",
@@ -103,11 +103,11 @@ class OperationsTest {
                                 .body())
                 .contains("topic_name and partition_id");
         assertThat(send("POST", CLUSTER + "/leader-elections", "{}").body())
-                .contains("election_type is missing");
+                .contains("election_type is required");
         assertThat(
                         send("POST", CLUSTER + "/leader-elections", "{\"election_type\":\"FAIR\"}")
                                 .body())
-                .contains("election_type FAIR is neither PREFERRED nor UNCLEAN");
+                .contains("Unknown election_type FAIR");
     }
 
     @Test
@@ -168,7 +168,7 @@ class OperationsTest {
 
         HttpResponse<String> alive = send("DELETE", CLUSTER + "/brokers/2", "");
         assertThat(alive.statusCode()).isEqualTo(409);
-        assertThat(alive.body()).contains("broker 2 is alive: stop it first");
+        assertThat(alive.body()).contains("Broker 2 is running");
     }
 
     @Test
@@ -245,7 +245,7 @@ class OperationsTest {
         for (String method : List.of("GET", "POST", "DELETE")) {
             HttpResponse<String> answer = send(method, CLUSTER + "/acls", "");
             assertThat(answer.statusCode()).as(method).isEqualTo(400);
-            assertThat(answer.body()).contains("\"error_code\":40002").contains("no authorizer");
+            assertThat(answer.body()).contains("\"error_code\":40002").contains("No authorizer");
         }
         assertThat(send("POST", CLUSTER + "/acls:batch", "{}").statusCode()).isEqualTo(400);
     }

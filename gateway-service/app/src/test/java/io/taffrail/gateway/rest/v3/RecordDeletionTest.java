@@ -70,7 +70,7 @@ class RecordDeletionTest {
         topic("even");
         var answer = delete("even", "", "{\"before\":\"3\"}");
         assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("offset 3 is above the end of even-1, which is 0");
+        assertThat(answer.body()).contains("Offset 3 is beyond the end of even-1, which is 0");
         assertThat(startOf("even")).contains("\"earliest_offset\":0");
     }
 
@@ -84,7 +84,7 @@ class RecordDeletionTest {
         var answer = delete("compacted", "?dry_run=true", "{\"before\":\"latest\"}");
         assertThat(answer.statusCode()).isEqualTo(400);
         assertThat(answer.body())
-                .contains("\"error_code\":40002", "since its cleanup.policy is compact");
+                .contains("\"error_code\":40002", "because its cleanup.policy is compact");
     }
 
     @Test
@@ -93,13 +93,13 @@ class RecordDeletionTest {
         assertThat(delete("not", "", "{\"before\":\"latest\"}").statusCode()).isEqualTo(404);
         assertThat(delete("named", "", "{\"before\":\"latest\",\"partitions\":[7]}").statusCode())
                 .isEqualTo(404);
-        assertThat(delete("named", "", "{}").body()).contains("before is missing");
+        assertThat(delete("named", "", "{}").body()).contains("before is required");
         assertThat(delete("named", "", "{\"before\":\"soon\"}").body())
-                .contains("before 'soon' is not understood: use latest");
+                .contains("'soon' is not a valid position");
         assertThat(delete("named", "", "{\"before\":\"other:0=1\"}").body())
                 .contains("before names a partition of other");
         assertThat(delete("named", "?dryrun=true", "{\"before\":\"latest\"}").body())
-                .contains("dryrun is not known");
+                .contains("Unknown query parameter dryrun");
         assertThat(startOf("named")).contains("\"earliest_offset\":0");
     }
 

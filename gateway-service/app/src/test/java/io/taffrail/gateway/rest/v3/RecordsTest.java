@@ -108,7 +108,7 @@ class RecordsTest {
                                 assertThat(second)
                                         .startsWith(
                                                 "{\"error_code\":422,\"message\":\"Error: 42206 : "),
-                        third -> assertThat(third).contains("value names no schema"),
+                        third -> assertThat(third).contains("value specifies no schema"),
                         fourth -> assertThat(fourth).contains("value has no type"),
                         fifth ->
                                 assertThat(fifth).contains("\"error_code\":404", "Error: 40403 : "),
@@ -150,7 +150,7 @@ class RecordsTest {
                         second -> assertThat(second).contains("\"error_code\":400", "valeu"),
                         third -> assertThat(third).contains("\"error_code\":400", "has no data"),
                         fourth -> assertThat(fourth).contains("\"error_code\":400", "base64"),
-                        fifth -> assertThat(fifth).contains("\"error_code\":400", "headers has"),
+                        fifth -> assertThat(fifth).contains("\"error_code\":400", "in headers"),
                         sixth -> assertThat(sixth).contains("\"offset\":0"));
     }
 

@@ -117,9 +117,9 @@ class TopicDefinitionsTest {
     @Test
     void aFileAboutAnotherTopicThanItsPathIsRefused() throws Exception {
         assertThat(put("/topic-definitions/bills", "{\"name\":\"orders\"}").body())
-                .contains("the path is about topic bills, and the file about orders");
+                .contains("The path names topic bills, but the file defines orders");
         assertThat(put("/topic-definitions?dryrun=true", "{\"name\":\"orders\"}").body())
-                .contains("dryrun is not known");
+                .contains("Unknown query parameter dryrun");
         assertThat(get("/topics/orders").statusCode()).isEqualTo(404);
         assertThat(get("/topic-definitions/orders").statusCode()).isEqualTo(404);
     }

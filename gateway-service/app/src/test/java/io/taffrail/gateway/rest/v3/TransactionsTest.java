@@ -116,7 +116,7 @@ class TransactionsTest {
 
         var refused = ask("DELETE", path + "/21");
         assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(refused.body()).contains("its coordinator knows it as known");
+        assertThat(refused.body()).contains("its coordinator tracks it as known");
         assertThat(ask("DELETE", path + "/22").statusCode()).isEqualTo(204);
         assertThat((List<?>) read(path, "$.data[*].producer_id")).isEqualTo(List.of(21));
         assertThat(ask("DELETE", path + "/22").statusCode()).isEqualTo(404);
@@ -170,7 +170,7 @@ class TransactionsTest {
             value = {
                 "?state=some | 400 | complete_commit",
                 "?older_than=soon | 400 | 10m",
-                "/nobody | 404 | there is no transactional id nobody"
+                "/nobody | 404 | Transactional id nobody does not exist"
             })
     void badInputIsRefusedWithTheRemedy(String rest, int status, String remedy) throws Exception {
         var answer = ask("GET", TRANSACTIONS + rest);
