@@ -172,7 +172,8 @@ class ConnectorCommandTest {
     @Test
     void aWrongClassIsAnsweredWithTheNearestOne() {
         assertThat(run("create", "new", "-c", "connector.class=FileStremSource").output())
-                .contains("FileStremSource is not installed, but " + CLASS + " is");
+                .contains(
+                        "FileStremSource is not installed. Did you mean org.apache.kafka.connect.file.FileStreamSourceConnector?");
         assertThat(run("create", "new", "-c", "tasks.max=1").output())
                 .contains("connector.class is required");
     }

@@ -36,7 +36,7 @@ class DoctorTest {
         assertThat(told.exitCode()).isEqualTo(1);
         assertThat(told.output())
                 .contains("✗ name: cannot resolve nowhere.invalid")
-                .contains("→ correct -b")
+                .contains("→ Correct the address in -b")
                 .doesNotContain("port:");
     }
 
@@ -102,7 +102,7 @@ class DoctorTest {
     void aListenerThatTellsAPortNobodyListensOn() throws Exception {
         try (var broker = broker("127.0.0.1", 1, 1, Errors.NONE, false)) {
             assertThat(doctor(broker.address()).output())
-                    .contains("✗ broker 1: advertises 127.0.0.1:1, which cannot be reached");
+                    .contains("✗ broker 1: advertises 127.0.0.1:1, which is unreachable");
         }
     }
 

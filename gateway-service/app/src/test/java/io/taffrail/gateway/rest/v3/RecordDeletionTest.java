@@ -97,7 +97,7 @@ class RecordDeletionTest {
         assertThat(delete("named", "", "{\"before\":\"soon\"}").body())
                 .contains("'soon' is not a valid position");
         assertThat(delete("named", "", "{\"before\":\"other:0=1\"}").body())
-                .contains("before names a partition of other");
+                .contains("before names a partition of topic other");
         assertThat(delete("named", "?dryrun=true", "{\"before\":\"latest\"}").body())
                 .contains("Unknown query parameter dryrun");
         assertThat(startOf("named")).contains("\"earliest_offset\":0");

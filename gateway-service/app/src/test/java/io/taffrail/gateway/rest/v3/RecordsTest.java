@@ -125,7 +125,7 @@ class RecordsTest {
                                 assertThat(second)
                                         .contains(
                                                 "\"error_code\":400",
-                                                "record 1",
+                                                "Record 1",
                                                 "begins with '['"));
         assertThat(post("ends/records", "{\"value\":").body()).contains("ends within it");
         assertThat(post("ends/records", "{,}").body()).contains("not JSON");
@@ -159,7 +159,7 @@ class RecordsTest {
         gateway.cluster().addTopic("broken", 1);
         String body = value("JSON", "1") + "\n{\"value\":\n {'type':1}}";
         assertThat(post("broken/records", body).body())
-                .contains("\"offset\":0", "record 1", "line 3, column 3: ' is not a quote in JSON");
+                .contains("\"offset\":0", "Record 1", "line 3, column 3: ' is not a quote in JSON");
     }
 
     @Test

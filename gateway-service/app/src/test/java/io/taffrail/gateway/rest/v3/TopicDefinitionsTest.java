@@ -90,7 +90,8 @@ class TopicDefinitionsTest {
                           {"name":"orders","partitions":1}]}\
                         """);
         assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("line 3: topic orders has 2 partitions, and 1 is fewer");
+        assertThat(answer.body())
+                .contains("line 3: Topic orders has 2 partitions and cannot be reduced to 1");
         assertThat(get("/topics/bills").statusCode()).isEqualTo(404);
     }
 
