@@ -62,6 +62,12 @@
     <google-java-format.version>2.0.0</google-java-format.version>
     <spotless.version>3.11.0</spotless.version>
 
+    <!-- The native libraries. Profiles select those of this machine; the launcher overrides them for TAFFRAIL_PLATFORM. -->
+    <duckdb.classifier>linux_amd64</duckdb.classifier>
+    <netty.os>linux</netty.os>
+    <netty.arch>x86_64</netty.arch>
+
+    <skipTests>false</skipTests>
     <!-- Tagged tests that a plain build leaves out: swarms and whole-process faults have their own commands. -->
     <excluded.test.groups>swarm,system</excluded.test.groups>
 
@@ -153,9 +159,7 @@
       <dependency><groupId>com.github.erosb</groupId><artifactId>everit-json-schema</artifactId><version>1.14.5</version></dependency>
       <dependency><groupId>com.squareup.wire</groupId><artifactId>wire-schema-jvm</artifactId><version>${wire.version}</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema-validator.version}</version></dependency>
-      <!-- Each has the library of one system; the jar without a classifier has four, and is twice as large as both of these. -->
-      <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>${duckdb.version}</version><classifier>linux_amd64</classifier></dependency>
-      <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>${duckdb.version}</version><classifier>linux_arm64</classifier></dependency>
+      <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>${duckdb.version}</version><classifier>${duckdb.classifier}</classifier></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>me.tongfei</groupId><artifactId>progressbar</artifactId><version>${progressbar.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
@@ -253,6 +257,31 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>arm64</id>
+      <activation><os><arch>aarch64</arch></os></activation>
+      <properties><duckdb.classifier>linux_arm64</duckdb.classifier><netty.arch>aarch_64</netty.arch></properties>
+    </profile>
+    <profile>
+      <id>musl</id>
+      <activation><os><arch>amd64</arch></os><file><exists>/etc/alpine-release</exists></file></activation>
+      <properties><duckdb.classifier>linux_amd64_musl</duckdb.classifier></properties>
+    </profile>
+    <profile>
+      <id>macos</id>
+      <activation><os><family>mac</family></os></activation>
+      <!-- DuckDB's jar without a classifier has the library for macOS. -->
+      <properties><duckdb.classifier/><netty.os>osx</netty.os></properties>
+    </profile>
+    <profile>
+      <!-- `./test MODULE` builds the modules that it depends on, without running their tests. -->
+      <id>not-selected</id>
+      <activation>
+        <property><name>selected.modules.only</name></property>
+        <file><missing>${basedir}/target/run-tests</missing></file>
+      </activation>
+      <properties><skipTests>true</skipTests></properties>
+    </profile>
     <profile>
       <!-- `-Pquick`: compile without the checkers, for the inner loop. `./test` never uses it. -->
       <id>quick</id>

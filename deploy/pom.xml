@@ -7,7 +7,7 @@
     <version>0.2.0</version>
   </parent>
   <artifactId>deploy</artifactId>
-  <description>What images are made from, and the tests of images, Compose file and Helm chart. No program of its own: what goes into images is what ./taffrail build has built.</description>
+  <description>The launcher, packages and images, with the tests of these, the Compose file and the Helm chart.</description>
 
   <properties>
     <!-- There is nothing to install. -->

@@ -13,7 +13,20 @@
     <!-- All are optional: the embedded jar contains them, and the class path of the tests that use it must get none. -->
     <dependency><groupId>io.taffrail</groupId><artifactId>controller-service</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>broker-service</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>io.taffrail</groupId><artifactId>gateway-app</artifactId><optional>true</optional></dependency>
+    <dependency>
+      <groupId>io.taffrail</groupId><artifactId>gateway-app</artifactId><optional>true</optional>
+      <!-- Only the generated record classes of Kafka's coordinators are used. -->
+      <exclusions>
+        <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-coordinator-common</artifactId></exclusion>
+        <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator-api</artifactId></exclusion>
+        <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId></exclusion>
+        <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId></exclusion>
+        <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId></exclusion>
+        <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId></exclusion>
+        <exclusion><groupId>org.apache.kafka</groupId><artifactId>kafka-storage-api</artifactId></exclusion>
+        <exclusion><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><optional>true</optional></dependency>
     <!-- Those who use the embedded jar have JUnit; a running system has not. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope><optional>true</optional></dependency>

@@ -9,10 +9,6 @@
   <artifactId>web-ui</artifactId>
   <description>The dashboard: static files in a jar that the gateway serves.</description>
 
-  <properties>
-    <skipTests>false</skipTests>
-  </properties>
-
   <build>
     <resources>
       <resource>

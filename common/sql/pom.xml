@@ -11,9 +11,7 @@
   <description>Topics as tables: an embedded engine answers statements over records that someone else reads.</description>
 
   <dependencies>
-    <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><classifier>linux_amd64</classifier></dependency>
-    <!-- The same classes with the library of the other processor, since packages are made for both. -->
-    <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><classifier>linux_arm64</classifier><scope>runtime</scope></dependency>
+    <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><classifier>${duckdb.classifier}</classifier></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
 </project>

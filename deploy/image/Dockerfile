@@ -22,6 +22,10 @@ COPY target/dist/lib /opt/taffrail/lib
 COPY deploy/launcher /opt/taffrail/lib/launcher
 COPY deploy/image/bin /opt/taffrail/bin
 
+# The native libraries must be those of the image, which differ from the build machine's on macOS.
+RUN wanted=linux-$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/') built=$(cat /opt/taffrail/lib/platform) \
+ && { [ "$built" = "$wanted" ] || { echo "Taffrail was built for $built, but this image is for $wanted. Run: TAFFRAIL_PLATFORM=$wanted ./taffrail build" >&2; exit 1; }; }
+
 # The start-up cache is made here, by the JVM that will read it.
 RUN chmod 755 /opt/taffrail/bin/* \
  && /opt/taffrail/bin/taffrail warm-up \

@@ -1,83 +1,93 @@
-# shellcheck shell=bash
-# What the command `taffrail` does, the same in the source tree, in packages and in images. Each has a small script of its own, which says where things are,
-# sources this and calls `launch`. Before that it has set JAVA_HOME (java.sh) and
+# shellcheck shell=sh disable=SC2154
+# The `taffrail` command, shared by the source tree, packages and images. Each has a small script of its own, which sets JAVA_HOME (java.sh) and the variables
+# below, sources this file and calls `launch`.
 #
 #   launcher      the command itself; `taffrail cluster` starts nodes with it
-#   lib           the folder of the jars, with the lists node.jars and cli.jars
-#   start_cache   the JVM's start-up cache, where there is one
+#   scripts       the directory of this file
+#   lib           the directory of the jars, with the lists node.jars and cli.jars
+#   start_cache   the JVM's startup cache, if there is one
 #
-# It may add to node_options and command_options.
+# It may append options without spaces to node_options and command_options.
 
 # shellcheck source=deploy/launcher/locale.sh
-source "${BASH_SOURCE[0]%/*}/locale.sh"
+. "$scripts/locale.sh"
 # shellcheck source=deploy/launcher/watch.sh
-source "${BASH_SOURCE[0]%/*}/watch.sh"
+. "$scripts/watch.sh"
 
-# A node that is out of memory ends, so that its supervisor can restart it. The JVM itself only prints which memory is full.
-# shellcheck disable=SC2016
-full_heap_options=(-XX:+ExitOnOutOfMemoryError '-XX:OnOutOfMemoryError=echo "$full_heap" >&2')
+native_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow'
 
-# Records are kept outside of the heap. A heap this small is collected fastest by one thread.
-# The last line maps the start-up cache at its original address, so that the services of a machine share its pages.
-# By default the JVM moves it to another address, which copies all of it into each process: 60 MB.
-node_options=(-XX:+UseSerialGC -Xss512k -Xms48m "-XX:MaxDirectMemorySize=${TAFFRAIL_DIRECT_MEMORY:-512m}" --enable-native-access=ALL-UNNAMED
-  --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true -Dfile.encoding=UTF-8 "${full_heap_options[@]}"
-  -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
+# Records are kept outside the heap. A heap this small is collected fastest by one thread.
+# A node that is out of memory exits, so that its supervisor can restart it.
+# The last line maps the startup cache at its original address, so that the services of a machine share its pages. By default the JVM relocates it, which copies
+# 60 MB into each process.
+node_options="-XX:+UseSerialGC -Xss512k -Xms48m -XX:MaxDirectMemorySize=${TAFFRAIL_DIRECT_MEMORY:-512m} $native_options
+  -Djava.awt.headless=true -Dfile.encoding=UTF-8 -XX:+ExitOnOutOfMemoryError
+  -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
 
-# The JVM's second compiler takes half of the CPU time of a start. Controllers are hardly busier afterwards, so they use it late. Brokers and gateways need it early:
-# a method that runs once for each request would need minutes to reach these 40,000 calls.
-calm_options=(-XX:Tier4InvocationThreshold=40000 -XX:Tier4MinInvocationThreshold=10000 -XX:Tier4CompileThreshold=100000)
+# C2 takes half of the CPU time of a start. Controllers are hardly busier afterwards, so they use it late. Brokers and gateways need it early: a method that runs
+# once per request would take minutes to reach these 40,000 calls.
+late_c2_options='-XX:Tier4InvocationThreshold=40000 -XX:Tier4MinInvocationThreshold=10000 -XX:Tier4CompileThreshold=100000'
 
-command_options=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
+command_options="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 $native_options"
 
-# `sql` reads millions of records: the second compiler pays, and all memory but this heap is for its engine. The heap is there from the start, so that the limit
-# that the command sets itself never meets it.
-sql_options=(-XX:+UseSerialGC -Xms384m -Xmx384m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
-  "-XX:ErrorFile=${TMPDIR:-/tmp}/taffrail-sql-%p.log" "-XX:ReplayDataFile=${TMPDIR:-/tmp}/taffrail-sql-%p.replay")
+# The jars are listed because the startup cache is valid for one order of them, and `lib/*` has the order of the file system.
+class_path() ( # node or cli
+  separator=
+  while IFS= read -r jar; do
+    printf '%s%s/%s' "$separator" "$lib" "$jar"
+    separator=:
+  done <"$lib/$1.jars"
+)
 
-# The jars stand in a list, since the start-up cache is valid for one order of them, and `lib/*` has the order of the disk.
-class_path() { # node or cli
-  local jar jars=()
-  while IFS= read -r jar; do jars+=("$lib/$jar"); done <"$lib/$1.jars"
-  local IFS=:
-  echo "${jars[*]}"
-}
-
+# shellcheck disable=SC2086
 run_node() { # main class, arguments …
-  local heap=${TAFFRAIL_HEAP:-256m} option
-  export full_heap="taffrail: this node ends: its heap of $heap is full: TAFFRAIL_HEAP gives it more"
-  local options=("${node_options[@]}" "-Xmx$heap")
-  # Kafka's images name the file with users of PLAIN so; their other options are for Kafka's own JVM.
+  set -f
+  set -- ${TAFFRAIL_JAVA_OPTS:-} -cp "$(class_path node)" "$@"
+  if [ -f "${start_cache:-}" ]; then set -- "-XX:AOTCache=$start_cache" '-Xlog:aot*=off' '-Xlog:cds*=off' "$@"; fi
+  # Kafka's images name the file with the PLAIN users this way; their other options are meant for Kafka's own JVM.
   for option in ${KAFKA_OPTS:-}; do
-    if [[ $option == -Djava.security.auth.login.config=* ]]; then options+=("$option"); fi
+    case $option in -Djava.security.auth.login.config=*) set -- "$option" "$@" ;; esac
   done
-  if [[ -f ${start_cache:-} ]]; then options+=("-XX:AOTCache=$start_cache" '-Xlog:aot*=off' '-Xlog:cds*=off'); fi
-  # shellcheck disable=SC2086
-  exec "$JAVA_HOME/bin/java" "${options[@]}" ${TAFFRAIL_JAVA_OPTS:-} -cp "$(class_path node)" "$@"
+  # The JVM itself only prints which memory is full.
+  export full_heap="taffrail: this node ends: its heap of ${TAFFRAIL_HEAP:-256m} is full. Increase TAFFRAIL_HEAP."
+  # shellcheck disable=SC2016
+  exec "$JAVA_HOME/bin/java" $node_options '-XX:OnOutOfMemoryError=echo "$full_heap" >&2' "-Xmx${TAFFRAIL_HEAP:-256m}" "$@"
 }
 
+# shellcheck disable=SC2086
 run_command() { # main class, arguments …
-  local options=("${command_options[@]}")
-  if [[ " $* " == *' sql '* ]]; then options=("${sql_options[@]}"); fi
-  exec "$JAVA_HOME/bin/java" "-Dtaffrail.launcher=$launcher" "${options[@]}" -cp "$(class_path cli)" "$@"
+  case " $* " in
+    # `sql` reads millions of records: C2 pays off, and all memory except this heap is for its engine. The heap is committed from the start, so that it never
+    # runs into the limit that the command sets for itself.
+    *' sql '*)
+      set -- -XX:+UseSerialGC -Xms384m -Xmx384m $native_options "-XX:ErrorFile=${TMPDIR:-/tmp}/taffrail-sql-%p.log" \
+        "-XX:ReplayDataFile=${TMPDIR:-/tmp}/taffrail-sql-%p.replay" -cp "$(class_path cli)" "$@" ;;
+    *) set -- $command_options -cp "$(class_path cli)" "$@" ;;
+  esac
+  exec "$JAVA_HOME/bin/java" "-Dtaffrail.launcher=$launcher" "$@"
 }
 
-# One start and stop, in which the JVM writes its start-up cache: later starts take a third of the time. A signal ends it at once (-Xrs), and not after half a minute
-# in which it writes what it has.
-make_start_cache() { # file
-  "$JAVA_HOME/bin/java" "${node_options[@]}" -Xrs "-XX:AOTCacheOutput=$1" '-Xlog:aot*=error' -cp "$(class_path node)" io.taffrail.standalone.WarmUp
-}
+# Starts and stops a node once, so that the JVM writes its startup cache: later starts take a third of the time. With -Xrs a signal terminates it at once, instead
+# of after the half minute that writing takes.
+# shellcheck disable=SC2086
+make_start_cache() ( # file, a prefix for the command such as `nice` …
+  file=$1
+  shift
+  "$@" "$JAVA_HOME/bin/java" $node_options -Xrs "-XX:AOTCacheOutput=$file" '-Xlog:aot*=error' -cp "$(class_path node)" io.taffrail.standalone.WarmUp
+)
 
-# Whether the command line is that of a node. `taffrail broker` starts one, and `taffrail broker list` or `drain` is a command.
+# Whether the command line is that of a node. `taffrail broker` starts one; `taffrail broker list` and `drain` are commands.
 is_node() {
+  case "${1:-} ${2:-}" in
+    'broker list' | 'broker drain' | 'broker --help' | 'broker -h' | 'broker help') return 1 ;;
+  esac
   case ${1:-} in
-    up | controller | gateway) return 0 ;;
-    broker) [[ ${2:-} != @(list|drain|--help|-h|help) ]] ;;
+    up | controller | gateway | broker) return 0 ;;
     *) return 1 ;;
   esac
 }
 
-# Whether the command line starts nodes, here or in processes of their own.
+# Whether the command line starts nodes, in this process or in others.
 starts_nodes() {
   case "${1:-} ${2:-}" in
     *' --help' | *' -h' | *' help') return 1 ;;
@@ -90,28 +100,25 @@ service_usage() { # service
   cat <<TEXT
 usage: taffrail $1 [--config FILE] [--NAME=VALUE]…
 
-Runs a $1 by itself, in this process, until it is stopped.
+Runs a $1 in the foreground until it is stopped.
 
-  --config FILE      settings in a file, with the names of Kafka's server.properties or Taffrail's
-  --NAME=VALUE       one of Taffrail's, such as --server.port=8090
+  --config FILE      a properties file with Kafka's server.properties settings or Taffrail's
+  --NAME=VALUE       a Taffrail setting, such as --server.port=8090
 
-docs/SETTINGS.md lists all settings; \`taffrail up\` runs everything in one process and needs none.
+See docs/SETTINGS.md for all settings. \`taffrail up\` runs all services in one process and needs no configuration.
 TEXT
 }
 
 launch_service() { # controller, broker or gateway, arguments …
-  local service=$1
+  service=$1
   shift
-  if [[ ${1:-} == @(--help|-h|help) ]]; then
-    service_usage "$service"
-    exit
-  fi
-  if [[ ${TAFFRAIL_WATCH:-on} != off && -r /proc/$$/stat ]]; then
+  case ${1:-} in --help | -h | help) service_usage "$service" && exit ;; esac
+  if [ "${TAFFRAIL_WATCH:-on}" != off ] && [ -r "/proc/$$/stat" ]; then
     watch_for_a_stop $$ </dev/null >/dev/null &
   fi
   case $service in
     controller)
-      node_options+=("${calm_options[@]}")
+      node_options="$node_options $late_c2_options"
       run_node io.taffrail.controller.app.ControllerApplication "$@" ;;
     broker) run_node io.taffrail.broker.app.BrokerApplication "$@" ;;
     gateway) run_node io.taffrail.gateway.app.GatewayApplication "$@" ;;
@@ -119,10 +126,12 @@ launch_service() { # controller, broker or gateway, arguments …
 }
 
 launch() { # the command line
+  if [ $# -eq 0 ]; then set -- help; fi
   if ! is_node "$@"; then
-    run_command io.taffrail.cli.Taffrail "${@:-help}"
-  elif [[ $1 == up ]]; then
-    run_node io.taffrail.standalone.Standalone "${@:2}"
+    run_command io.taffrail.cli.Taffrail "$@"
+  elif [ "$1" = up ]; then
+    shift
+    run_node io.taffrail.standalone.Standalone "$@"
   else
     launch_service "$@"
   fi

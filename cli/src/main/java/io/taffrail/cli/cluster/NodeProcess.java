@@ -7,7 +7,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
@@ -29,6 +31,10 @@ final class NodeProcess {
     private static final int HTTP_TIMEOUT_MS = 1_000;
 
     private static final String JAVA_OPTIONS = "TAFFRAIL_JAVA_OPTS";
+
+    /** macOS has no setsid. There the node ignores the terminal's signals instead. */
+    private static final String DETACH =
+            "command -v setsid >/dev/null && exec setsid \"$@\"; trap '' HUP INT; exec \"$@\"";
 
     private final Layout.Node node;
     private final Path folder;
@@ -58,7 +64,7 @@ final class NodeProcess {
         return folder.resolve("log");
     }
 
-    /** Starts the node in a session of its own, so that it outlives this command. */
+    /** Starts the node detached from the terminal, so that it outlives this command. */
     void start() throws IOException {
         Files.createDirectories(folder);
         Path settings = folder.resolve("node.properties");
@@ -69,7 +75,10 @@ final class NodeProcess {
         }
         var builder =
                 new ProcessBuilder(
-                                "setsid",
+                                "sh",
+                                "-c",
+                                DETACH,
+                                "sh",
                                 launcher(),
                                 node.role().word(),
                                 "--config",
@@ -85,7 +94,7 @@ final class NodeProcess {
     private static String launcher() {
         return Objects.requireNonNull(
                 System.getProperty("taffrail.launcher"),
-                "the launcher does not say where it is: run ./taffrail cluster");
+                "the launcher's path is unknown: run this command through ./taffrail");
     }
 
     Optional<ProcessHandle> handle() {
@@ -102,46 +111,28 @@ final class NodeProcess {
     }
 
     private boolean isOurs(ProcessHandle handle) {
-        try {
-            byte[] line = Files.readAllBytes(Path.of("/proc/" + handle.pid() + "/cmdline"));
-            if (line.length == 0) {
-                // The command line is empty while a process starts another program, and after its
-                // end.
-                return !field(handle, "State").startsWith("Z");
-            }
-            return new String(line, StandardCharsets.UTF_8)
-                    .contains(folder.resolve("node.properties").toString());
-        } catch (IOException e) {
-            return false;
-        }
+        // The command line is empty while a process starts another program, and after its exit.
+        return ProcessStatus.of(handle.pid())
+                .filter(status ->
+                        status.commandLine().isEmpty()
+                                ? status.state() != 'Z'
+                                : status.commandLine()
+                                        .contains(folder.resolve("node.properties").toString()))
+                .isPresent();
+    }
+
+    private Optional<ProcessStatus> status() {
+        return handle().flatMap(handle -> ProcessStatus.of(handle.pid()));
     }
 
     State state() {
-        Optional<ProcessHandle> handle = handle();
-        if (handle.isEmpty()) {
-            return State.STOPPED;
-        }
-        return field(handle.get(), "State").startsWith("T") ? State.PAUSED : State.RUNNING;
+        return status().map(status -> status.state() == 'T' ? State.PAUSED : State.RUNNING)
+                .orElse(State.STOPPED);
     }
 
     /** Resident memory in MB, or 0 when it does not run. */
     long residentMb() {
-        return handle().map(each -> field(each, "VmRSS"))
-                .filter(text -> !text.isEmpty())
-                .map(text -> Long.parseLong(text.split(" ")[0]) / 1024)
-                .orElse(0L);
-    }
-
-    private static String field(ProcessHandle handle, String name) {
-        try {
-            return Files.readAllLines(Path.of("/proc/" + handle.pid() + "/status")).stream()
-                    .filter(line -> line.startsWith(name + ":"))
-                    .map(line -> line.substring(name.length() + 1).strip())
-                    .findFirst()
-                    .orElse("");
-        } catch (IOException e) {
-            return "";
-        }
+        return status().map(status -> status.residentKb() / 1024).orElse(0L);
     }
 
     /**
@@ -152,13 +143,20 @@ final class NodeProcess {
      */
     void signal(String name) throws IOException, InterruptedException {
         ProcessHandle handle =
-                handle().orElseThrow(() -> new CommandFailure(node.name() + " does not run"));
-        Process kill =
-                new ProcessBuilder("kill", "-" + name, "--", "-" + handle.pid())
-                        .redirectErrorStream(true)
-                        .start();
+                handle().orElseThrow(() -> new CommandFailure(node.name() + " is not running"));
+        // A child may exit meanwhile, so only the node's own result counts.
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                "sh",
+                                "-c",
+                                "kill -s $0 $1 || exit; shift; kill -s $0 \"$@\"; true",
+                                name,
+                                Long.toString(handle.pid())));
+        handle.descendants().forEach(child -> command.add(Long.toString(child.pid())));
+        Process kill = new ProcessBuilder(command).redirectErrorStream(true).start();
         if (kill.waitFor() != 0) {
-            throw new CommandFailure(node.name() + " could not be sent " + name);
+            throw new CommandFailure("could not send SIG" + name + " to " + node.name());
         }
     }
 

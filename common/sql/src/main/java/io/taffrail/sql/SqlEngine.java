@@ -56,7 +56,7 @@ public final class SqlEngine implements AutoCloseable {
             this.parser = new StatementParser(engine);
         } catch (LinkageError | IllegalStateException e) {
             throw new SqlFailure(
-                    "SQL needs DuckDB, which does not run here (%s): use Linux on amd64 or arm64, with glibc"
+                    "SQL requires DuckDB, whose native library could not be loaded (%s). Use a build of Taffrail for this platform. SQL is not available on arm64 with musl."
                             .formatted(e.getCause() == null ? e : e.getCause()),
                     e);
         } catch (SQLException e) {

@@ -21,9 +21,9 @@ class JavaSearchTest {
         return Shell.run(
                 Map.of("JAVA_HOME", javaHome, "PATH", path + ":" + FewPrograms.PATH),
                 Duration.ofSeconds(20),
-                "/bin/bash",
+                "/bin/sh",
                 "-c",
-                "source deploy/launcher/java.sh; java_folders=(%s/jvm/*); find_java %s && echo $JAVA_HOME"
+                ". deploy/launcher/java.sh; java_directories() { printf '%%s\\n' %s/jvm/*; }; find_java %s && echo $JAVA_HOME"
                         .formatted(folder, program));
     }
 
@@ -58,7 +58,7 @@ class JavaSearchTest {
 
         assertThat(failed.exitCode()).isNotZero();
         assertThat(failed.output())
-                .contains("Java 25 or newer is needed")
+                .contains("Java 25 or newer is required")
                 .containsOnlyOnce("found: Java 17.0.15 in " + old)
                 .contains("apt install openjdk-25-jre-headless", "adoptium.net", "JAVA_HOME");
     }
@@ -68,7 +68,7 @@ class JavaSearchTest {
         String runtime = java("jvm/a", "25.0.3");
 
         assertThat(find("", "", "javac").output())
-                .contains("a JDK 25 or newer is needed")
+                .contains("JDK 25 or newer is required")
                 .contains("found: Java 25.0.3 without a compiler in " + runtime)
                 .contains("openjdk-25-jdk-headless");
     }

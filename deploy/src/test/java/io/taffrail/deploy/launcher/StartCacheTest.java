@@ -29,7 +29,7 @@ class StartCacheTest {
 
     @BeforeEach
     void install() throws IOException {
-        installed = folder.resolve("taffrail");
+        installed = folder.resolve("with space/taffrail");
         cache = Files.createDirectories(installed.resolve("cache"));
         Path lib = installed.resolve("lib");
         Path launcher = Files.createDirectories(lib.resolve("launcher"));
@@ -48,7 +48,7 @@ class StartCacheTest {
     }
 
     private Shell run(String... words) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of("bash", installed + "/bin/taffrail"));
+        List<String> command = new ArrayList<>(List.of("sh", installed + "/bin/taffrail"));
         command.addAll(List.of(words));
         return Shell.run(
                 Map.of(
@@ -95,9 +95,9 @@ class StartCacheTest {
 
     @Test
     void aClusterHasItBeforeItsNodesStart() throws Exception {
-        assertThat(run("cluster", "up").output()).contains("preparing faster starts");
+        assertThat(run("cluster", "up").output()).contains("creating the startup cache");
         assertThat(caches()).hasSize(1);
-        assertThat(run("cluster", "up").output()).doesNotContain("preparing");
+        assertThat(run("cluster", "up").output()).doesNotContain("creating");
     }
 
     @Test
@@ -112,7 +112,7 @@ class StartCacheTest {
     @Test
     void itIsInTheFolderThatIsNamedOrNowhere() throws Exception {
         named = folder.resolve("elsewhere").toString();
-        assertThat(run("cluster", "up").output()).contains("preparing");
+        assertThat(run("cluster", "up").output()).contains("creating");
         assertThat(run("up").output()).contains(USED + named);
 
         named = "off";

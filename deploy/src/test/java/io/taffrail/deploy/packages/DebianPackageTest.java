@@ -43,7 +43,7 @@ class DebianPackageTest {
                 "root".equals(System.getProperty("user.name")), "only root can install a package");
         Assumptions.assumeTrue(
                 Files.exists(Path.of("/usr/bin/systemd-sysusers")),
-                "there is no systemd, whose programs make the service's user and folders");
+                "Missing program: systemd-sysusers, which creates the service's user");
         String file = Packages.debian().toString();
         Path data = root.resolve("var/lib/taffrail");
         Files.createDirectories(root.resolve("var/lib/dpkg/info"));
@@ -105,8 +105,7 @@ class DebianPackageTest {
         String file = Packages.debian().toString();
         Shell lintian =
                 Shell.run(Map.of(), Duration.ofMinutes(2), "lintian", "--fail-on", "error", file);
-        Assumptions.assumeTrue(
-                lintian.exitCode() != 127, "there is no lintian: install Debian's package");
+        Assumptions.assumeTrue(lintian.exitCode() != 127, "Missing program: lintian");
 
         assertThat(lintian.exitCode()).as(lintian.output()).isZero();
     }

@@ -45,7 +45,7 @@ final class InstalledNode implements AutoCloseable {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("TAFFRAIL_CACHE", "off");
         // The JVM refuses to start when the cache does not fit.
-        builder.environment().put("TAFFRAIL_JAVA_OPTS", CACHE + " -XX:AOTMode=on");
+        builder.environment().put("JDK_JAVA_OPTIONS", "'" + CACHE + "' -XX:AOTMode=on");
         process = builder.start();
         await().atMost(START).until(() -> !process.isAlive() || !firstLine().isEmpty());
         assertThat(process.isAlive()).as(Files.readString(log)).isTrue();

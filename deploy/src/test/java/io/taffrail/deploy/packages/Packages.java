@@ -21,14 +21,24 @@ final class Packages {
     private Packages() {}
 
     static Path archive() throws IOException, InterruptedException {
-        return folder().resolve("taffrail-" + VersionTest.version() + ".tar.gz");
+        return folder().resolve("taffrail-" + VersionTest.version() + "-" + platform() + ".tar.gz");
     }
 
     /** Left out where dpkg-deb is missing. */
     static Path debian() throws IOException, InterruptedException {
-        Path file = folder().resolve("taffrail_" + VersionTest.version() + "_all.deb");
-        Assumptions.assumeTrue(Files.exists(file), "there is no dpkg-deb: only Debian has it");
+        Path file =
+                folder().resolve(
+                                "taffrail_"
+                                        + VersionTest.version()
+                                        + "_"
+                                        + platform().replace("linux-", "")
+                                        + ".deb");
+        Assumptions.assumeTrue(Files.exists(file), "Missing program: dpkg-deb");
         return file;
+    }
+
+    private static String platform() throws IOException {
+        return Files.readString(TREE.resolve("target/dist/lib/platform")).strip();
     }
 
     private static synchronized Path folder() throws IOException, InterruptedException {

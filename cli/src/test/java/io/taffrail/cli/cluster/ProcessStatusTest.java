@@ -1,0 +1,32 @@
+package io.taffrail.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import org.junit.jupiter.api.Test;
+
+class ProcessStatusTest {
+
+    private static final List<LongFunction<Optional<ProcessStatus>>> SOURCES =
+            List.of(ProcessStatus::of, ProcessStatus::fromPs);
+
+    @Test
+    void bothSourcesReportALongCommandLineAStopAndAnExit() throws Exception {
+        String last = "x".repeat(30_000) + "/with space/node.properties";
+        Process process = new ProcessBuilder("sh", "-c", "kill -s STOP $$; true", last).start();
+        try {
+            for (var source : SOURCES) {
+                await().until(() -> source.apply(process.pid()).orElseThrow().state() == 'T');
+                ProcessStatus status = source.apply(process.pid()).orElseThrow();
+                assertThat(status.commandLine()).endsWith(last);
+                assertThat(status.residentKb()).isPositive();
+            }
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+        assertThat(SOURCES).allMatch(source -> source.apply(process.pid()).isEmpty());
+    }
+}

@@ -1,0 +1,134 @@
+# shellcheck shell=sh disable=SC2154
+# Builds the source tree into target/dist. Sourced by ./taffrail.
+
+# Written last: the list of the sources that were built.
+built=$dist/.sources
+
+is_stale() {
+  [ ! -f "$built" ] || [ "$(cat "$lib/platform" 2>/dev/null)" != "$(platform)" ] ||
+    [ -n "$(cd "$home" && find . \( -name target -o -name node_modules -o -name .git -o -name test -o -name dist \) -prune -o \
+      \( -path '*/src/*' -o -path './web-ui/*' -o -name pom.xml \) -type f -newer "$built" -print | head -n 1)" ]
+}
+
+sources() (
+  cd "$home" && find . \( -name target -o -name node_modules -o -name .git \) -prune -o -path '*/src/main/*' -type f -print | LC_ALL=C sort
+)
+
+# Maven keeps the output of deleted sources, and a node would still load it.
+forget_deleted_sources() {
+  [ -d "$dist" ] || return 0
+  if [ ! -f "$built" ] || [ -n "$(sources | LC_ALL=C comm -23 "$built" -)" ]; then
+    (cd "$home" && find . -name node_modules -prune -o -type d \( -path '*/target/classes' -o -path '*/target/maven-status' \) -prune -exec rm -rf {} +)
+  fi
+}
+
+this_platform() {
+  case $(uname -m) in aarch64 | arm64) set -- arm64 ;; x86_64 | amd64) set -- amd64 ;; *) set -- "$(uname -m)" ;; esac
+  case $(uname -s) in
+    Darwin) echo "macos-$1" ;;
+    *) if [ -e /etc/alpine-release ]; then echo "linux-$1-musl"; else echo "linux-$1"; fi ;;
+  esac
+}
+
+# The platform whose native libraries are built in.
+platform() { echo "${TAFFRAIL_PLATFORM:-$(this_platform)}"; }
+
+# The parent POM selects the same classifiers for this machine when Maven is called directly.
+platform_options() {
+  case $(platform) in
+    linux-amd64) set -- linux_amd64 linux x86_64 ;;
+    linux-arm64 | linux-arm64-musl) set -- linux_arm64 linux aarch_64 ;;
+    linux-amd64-musl) set -- linux_amd64_musl linux x86_64 ;;
+    macos-amd64) set -- '' osx x86_64 ;;
+    macos-arm64) set -- '' osx aarch_64 ;;
+    *)
+      echo "taffrail: unsupported platform $(platform). Set TAFFRAIL_PLATFORM to linux-amd64, linux-arm64, linux-amd64-musl, linux-arm64-musl, macos-amd64 or macos-arm64." >&2
+      return 1 ;;
+  esac
+  echo "-Dduckdb.classifier=$1 -Dnetty.os=$2 -Dnetty.arch=$3"
+}
+
+# Waits for another build of this tree. A symbolic link is created atomically, together with its owner's process id.
+lock_build() {
+  mkdir -p "$home/target"
+  lock=$home/target/build.lock reported=
+  until ln -s "$$" "$lock" 2>/dev/null; do
+    if [ ! -w "$home/target" ]; then
+      echo "taffrail: cannot build: $home/target is not writable" >&2
+      exit 1
+    fi
+    owner=$(readlink "$lock") || continue
+    if [ "$owner" != "$$" ] && kill -0 "$owner" 2>/dev/null; then
+      [ -n "$reported" ] || echo "taffrail: waiting for the build of process $owner ($lock) …" >&2
+      reported=1
+      sleep 1
+    else
+      rm -f "$lock"
+    fi
+  done
+  trap 'rm -f "$lock"' EXIT
+}
+
+show_progress() {
+  while IFS= read -r line; do
+    case $line in
+      *'] Building '*' ['*/*']')
+        module=${line#*] Building }
+        echo "  [${line##*\[} ${module%% *}" ;;
+    esac
+  done
+}
+
+run_maven() ( # arguments
+  cd "$home" || exit
+  log=$home/target/build.log
+  mvn -Dstyle.color=never "$@" </dev/null 2>&1 | tee "$log" | show_progress >&2
+  if ! grep -q 'BUILD SUCCESS' "$log"; then
+    grep -v -e 'INFO]' -e '^$' "$log" | tail -n 40 >&2
+    echo "taffrail: the build failed. The full log is $log" >&2
+    exit 1
+  fi
+)
+
+collect() { # the list's name, a directory of jars
+  (cd "$2" && LC_ALL=C ls) >"$lib/$1.jars"
+  cp "$2"/*.jar "$lib"
+}
+
+compile() {
+  options=$(platform_options)
+  echo "taffrail: building for $(platform); the first build takes a few minutes …" >&2
+  # Maven only adds to these directories, and would leave jars of other versions there.
+  rm -rf "$home/standalone/target/lib" "$home/cli/target/lib"
+  forget_deleted_sources
+  # shellcheck disable=SC2086
+  run_maven -T 2 -Pquick -DskipTests $options -pl standalone,cli -am package
+  rm -rf "$dist"
+  mkdir -p "$lib"
+  # One directory for both, because they share a third of the CLI's jars.
+  collect node "$home/standalone/target/lib"
+  collect cli "$home/cli/target/lib"
+  platform >"$lib/platform"
+  echo "  creating the startup cache" >&2
+  make_start_cache "$start_cache" >"$dist/warm-up.log" 2>&1 </dev/null ||
+    echo "taffrail: could not create the startup cache, so starts will be slower. See target/dist/warm-up.log" >&2
+  sources >"$built"
+}
+
+build() { # a command that tells whether the build is still needed once this process has the lock
+  require taffrail check_build_tools
+  lock_build
+  if "$@"; then compile; fi
+  rm -f "$lock"
+  trap - EXIT
+}
+
+# Kafka Connect has its own jars, which no node needs.
+connect_lib=$home/target/connect/lib
+build_connect() {
+  if [ -d "$connect_lib" ] && [ -z "$(find "$home/deploy/connect/pom.xml" -newer "$connect_lib")" ]; then return; fi
+  require taffrail check_build_tools
+  echo "taffrail: downloading Kafka Connect …" >&2
+  rm -rf "$connect_lib"
+  mvn -q -f "$home/deploy/connect/pom.xml" package >&2
+}
