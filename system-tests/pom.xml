@@ -14,7 +14,6 @@
     <test.forks>2</test.forks>
     <!-- The oldest that many projects still have: the embedded cluster is tested beside it. -->
     <older-kafka.version>3.9.1</older-kafka.version>
-    <skipTests>false</skipTests>
   </properties>
 
   <dependencies>

@@ -37,7 +37,14 @@ public final class NodePackages {
                 Files.exists(DIRECTORY.resolve("node_modules").resolve("@kafkajs"))
                         && Files.exists(BINARIES.resolve("wscat"));
         if (!isInstalled) {
-            Program npm = Program.shell("npm ci --prefix " + DIRECTORY + " --no-audit --no-fund");
+            Program npm =
+                    Program.run(
+                            "npm",
+                            "ci",
+                            "--prefix",
+                            DIRECTORY.toString(),
+                            "--no-audit",
+                            "--no-fund");
             assertThat(npm.exitCode()).as(npm.output()).isZero();
         }
     }

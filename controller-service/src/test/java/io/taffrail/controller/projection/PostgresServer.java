@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.util.FileSystemUtils;
 
-/** Debian's PostgreSQL, on loopback, for the tests of one class. It does not run as root. */
+/** PostgreSQL, on loopback, for the tests of one class. It does not run as root. */
 public final class PostgresServer implements BeforeAllCallback, AfterAllCallback {
 
     private static final Path INSTALLED = Path.of("/usr/lib/postgresql");
@@ -95,6 +95,10 @@ public final class PostgresServer implements BeforeAllCallback, AfterAllCallback
     }
 
     private static Path binaries() throws IOException {
+        String named = System.getenv("POSTGRES_BIN");
+        if (named != null) {
+            return Path.of(named);
+        }
         try (Stream<Path> versions = Files.list(INSTALLED)) {
             return versions.sorted().toList().getLast().resolve("bin");
         }

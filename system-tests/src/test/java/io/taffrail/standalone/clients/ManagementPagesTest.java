@@ -1,10 +1,9 @@
 package io.taffrail.standalone.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.taffrail.standalone.Installed;
 import io.taffrail.standalone.Program;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class ManagementPagesTest {
 
-    private static final String CHROMIUM = "/usr/bin/chromium";
     private static final int SCRIPT_S_MAX = 180;
 
     @TempDir Path directory;
@@ -22,9 +20,7 @@ class ManagementPagesTest {
     @Test
     void topicsAreCreatedCopiedPurgedExportedAndImportedAndSettingsChangedOnTheScreen()
             throws Exception {
-        assumeTrue(
-                Files.isExecutable(Path.of(CHROMIUM)),
-                "there is no " + CHROMIUM + ": install Debian's chromium");
+        Installed.assumeChromium();
         try (var services = new ServicesInProcess(directory).broker()) {
             Program script =
                     Program.runWithin(

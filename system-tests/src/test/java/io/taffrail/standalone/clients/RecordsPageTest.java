@@ -1,11 +1,10 @@
 package io.taffrail.standalone.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.taffrail.standalone.Installed;
 import io.taffrail.standalone.Node;
 import io.taffrail.standalone.Program;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
@@ -19,16 +18,13 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("system")
 class RecordsPageTest {
 
-    private static final String CHROMIUM = "/usr/bin/chromium";
     private static final int SCRIPT_S_MAX = 400;
     private static final String KEPT = "✓ ";
     private static final String BROKEN = "✕ ";
 
     @TestFactory
     List<DynamicTest> inABrowser() {
-        assumeTrue(
-                Files.isExecutable(Path.of(CHROMIUM)),
-                "there is no " + CHROMIUM + ": install Debian's chromium");
+        Installed.assumeChromium();
         Program script =
                 Program.runWithin(
                         SCRIPT_S_MAX,

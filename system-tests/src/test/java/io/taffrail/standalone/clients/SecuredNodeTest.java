@@ -3,6 +3,7 @@ package io.taffrail.standalone.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.standalone.Installed;
 import io.taffrail.standalone.Program;
 import io.taffrail.standalone.Standalone;
 import io.taffrail.standalone.UpOptions;
@@ -184,7 +185,7 @@ class SecuredNodeTest {
         // It sends its password in the way of clients before Kafka 1.0.
         Program python =
                 Program.run(
-                        "/usr/bin/python3",
+                        Installed.PYTHON,
                         "-c",
                         "import kafka; print(kafka.KafkaConsumer(bootstrap_servers='%s', security_protocol='SASL_SSL', sasl_mechanism='PLAIN', sasl_plain_username='alice', sasl_plain_password='wonderland', ssl_cafile='%s').topics())"
                                 .formatted(node.bootstrapServers(), certificate));

@@ -1,11 +1,10 @@
 package io.taffrail.standalone.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.taffrail.standalone.Installed;
 import io.taffrail.standalone.Program;
 import io.taffrail.standalone.SecuredNode;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,16 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class SignInPageTest {
 
-    private static final String CHROMIUM = "/usr/bin/chromium";
     private static final int SCRIPT_S_MAX = 180;
 
     @TempDir Path directory;
 
     @Test
     void anAdministratorAddsAUserWhoSeesOnlyWhatTheAclsAllow() throws Exception {
-        assumeTrue(
-                Files.isExecutable(Path.of(CHROMIUM)),
-                "there is no " + CHROMIUM + ": install Debian's chromium");
+        Installed.assumeChromium();
         try (var node = SecuredNode.start(directory)) {
             Program script =
                     Program.runWithin(

@@ -2,10 +2,9 @@ package io.taffrail.standalone.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.taffrail.standalone.Installed;
 import io.taffrail.standalone.Program;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +25,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("alone")
 class DashboardOutageTest {
 
-    private static final String CHROMIUM = "/usr/bin/chromium";
     private static final int WALK_S_MAX = 240;
     private static final String TOPIC = "orders";
     private static final String GROUP = "billing";
@@ -36,9 +34,7 @@ class DashboardOutageTest {
 
     @BeforeAll
     static void up() {
-        assumeTrue(
-                Files.isExecutable(Path.of(CHROMIUM)),
-                "there is no " + CHROMIUM + ": install Debian's chromium");
+        Installed.assumeChromium();
         cluster = LocalCluster.besideTheOther(directory, "--controllers", "1", "--gateways", "1");
     }
 

@@ -1,8 +1,8 @@
 package io.taffrail.standalone.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.taffrail.standalone.Installed;
 import io.taffrail.standalone.Program;
 import io.taffrail.standalone.faults.SmallDisk;
 import java.nio.file.Files;
@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("swarm")
 class DashboardProblemsTest {
 
-    private static final String CHROMIUM = "/usr/bin/chromium";
     private static final int WALK_S_MAX = 180;
     private static final String TOPIC = "orders";
     private static final int SMALL = 3;
@@ -27,9 +26,7 @@ class DashboardProblemsTest {
 
     @Test
     void eachProblemIsALineOfItsOwnAndALostConnectionABanner() throws Exception {
-        assumeTrue(
-                Files.isExecutable(Path.of(CHROMIUM)),
-                "there is no " + CHROMIUM + ": install Debian's chromium");
+        Installed.assumeChromium();
         Path home = Files.createDirectories(directory.resolve("broker-" + SMALL));
         try (var disk = SmallDisk.mount(home, "data");
                 var cluster =

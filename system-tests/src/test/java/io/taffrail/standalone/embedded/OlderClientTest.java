@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.taffrail.standalone.Program;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,7 +63,12 @@ class OlderClientTest {
                         AssertionFailedError.class,
                         LoggerFactory.class)) {
             classPath.add(
-                    Path.of(each.getProtectionDomain().getCodeSource().getLocation().getPath()));
+                    Path.of(
+                            URI.create(
+                                    each.getProtectionDomain()
+                                            .getCodeSource()
+                                            .getLocation()
+                                            .toString())));
         }
         return classPath;
     }

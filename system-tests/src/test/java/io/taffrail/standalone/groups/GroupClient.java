@@ -1,5 +1,6 @@
 package io.taffrail.standalone.groups;
 
+import io.taffrail.standalone.Installed;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +29,8 @@ enum GroupClient {
     SPRING_CLASSIC(java(SpringGroupProgram.class), "classic"),
     SPRING_CONSUMER(java(SpringGroupProgram.class), "consumer"),
     KCAT(List.of("bash", "kcat/kcat.sh")),
-    CONFLUENT_PYTHON(List.of("/usr/bin/python3", "python/confluent.py")),
-    KAFKA_PYTHON(List.of("/usr/bin/python3", "python/kafka_python.py")),
+    CONFLUENT_PYTHON(List.of(Installed.PYTHON, "python/confluent.py")),
+    KAFKA_PYTHON(List.of(Installed.PYTHON, "python/kafka_python.py")),
     KAFKAJS(List.of("node", "node/kafkajs.js")),
     KAFKA_GO(List.of(GroupPrograms.KAFKA_GO.toString())),
     PLATFORMATIC_CLASSIC(List.of("node", "node/platformatic.js"), "classic"),

@@ -2,6 +2,7 @@ package io.taffrail.standalone.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.standalone.Installed;
 import io.taffrail.standalone.NodePackages;
 import io.taffrail.standalone.Program;
 import java.nio.file.Path;
@@ -19,14 +20,21 @@ final class GroupPrograms {
     /** The packages of npm, as the lock file names them; Debian's come with `./test`. */
     static synchronized void install() {
         NodePackages.install();
-        Program python = Program.run("/usr/bin/python3", "-c", "import kafka, confluent_kafka");
+        Program python = Program.run(Installed.PYTHON, "-c", "import kafka, confluent_kafka");
         assertThat(python.exitCode())
                 .as("install python3-kafka and python3-confluent-kafka: %s", python.output())
                 .isZero();
         Program go =
-                Program.shell(
-                        "GO111MODULE=off GOPATH=/usr/share/gocode GOFLAGS= go build -o %s %s"
-                                .formatted(KAFKA_GO, GO.resolve("kafka_go.go")));
+                Program.run(
+                        "env",
+                        "GO111MODULE=off",
+                        "GOPATH=" + Installed.KAFKA_GO_PATH,
+                        "GOFLAGS=",
+                        "go",
+                        "build",
+                        "-o",
+                        KAFKA_GO.toString(),
+                        GO.resolve("kafka_go.go").toString());
         assertThat(go.exitCode())
                 .as("install golang-go and golang-github-segmentio-kafka-go-dev: %s", go.output())
                 .isZero();

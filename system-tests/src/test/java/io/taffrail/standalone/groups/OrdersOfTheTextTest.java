@@ -3,6 +3,7 @@ package io.taffrail.standalone.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.standalone.Installed;
 import io.taffrail.standalone.NodeProcess;
 import io.taffrail.standalone.Program;
 import java.io.IOException;
@@ -73,8 +74,8 @@ class OrdersOfTheTextTest {
     @Test
     void inPython() throws Exception {
         ordersArriveBy(
-                Stream.of("/usr/bin/python3", "-u", program("python/consumer.py")),
-                Stream.of("/usr/bin/python3", "-u", program("python/producer.py")),
+                Stream.of(Installed.PYTHON, "-u", program("python/consumer.py")),
+                Stream.of(Installed.PYTHON, "-u", program("python/producer.py")),
                 "sent to orders-[012]@0");
     }
 

@@ -1,11 +1,10 @@
 package io.taffrail.standalone.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.taffrail.standalone.Installed;
 import io.taffrail.standalone.NodeProcess;
 import io.taffrail.standalone.Program;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,15 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("swarm")
 class AcknowledgedBacklogTest {
 
-    private static final String CHROMIUM = "/usr/bin/chromium";
     private static final int SCRIPT_S_MAX = 900;
 
     @Test
     void aBrowserAndWsAcknowledgeEachRecordBesideStalledSockets(@TempDir Path directory)
             throws Exception {
-        assumeTrue(
-                Files.isExecutable(Path.of(CHROMIUM)),
-                "there is no " + CHROMIUM + ": install Debian's chromium");
+        Installed.assumeChromium();
         try (var node = new NodeProcess(directory)) {
             node.start();
             String file = Path.of("..", "web-ui", "dev", "backlog.mjs").toString();

@@ -2,6 +2,7 @@ package io.taffrail.standalone.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.standalone.Installed;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -31,7 +32,7 @@ enum TransactionalClient {
             "-cp",
             System.getProperty("java.class.path"),
             JavaTransactionProgram.class.getName()),
-    CONFLUENT_PYTHON("/usr/bin/python3", "python/transactions.py"),
+    CONFLUENT_PYTHON(Installed.PYTHON, "python/transactions.py"),
     KAFKAJS("node", "node/transactions.js");
 
     private static final Path PROGRAMS = Path.of("target", "test-classes", "clients");

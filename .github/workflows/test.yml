@@ -1,0 +1,37 @@
+name: test
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    # Debian has a package for every program that the tests need. Disk failure tests mount file systems, and --swarm starts a container engine.
+    container:
+      image: debian:13
+      options: --privileged --init
+    timeout-minutes: ${{ github.event_name == 'schedule' && 360 || 45 }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/cache@v4
+        with:
+          path: /root/.m2/repository
+          key: maven-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-
+      - if: github.event_name != 'schedule'
+        run: ./test
+      - if: github.event_name == 'schedule'
+        run: ./test --swarm
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-reports
+          path: "**/target/surefire-reports"

@@ -1,0 +1,74 @@
+# shellcheck shell=sh disable=SC2154
+# The programs that the selected tests need. Sourced by ./test, after prerequisites.sh. The tests get the paths in CHROMIUM, PYTHON, POSTGRES_BIN and
+# KAFKA_GO_PATH; set these variables for programs in other places.
+
+find_chromium() {
+  for candidate in "${CHROMIUM:-}" chromium chromium-browser google-chrome '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome' \
+    /Applications/Chromium.app/Contents/MacOS/Chromium; do
+    if [ -n "$candidate" ] && found=$(command -v "$candidate"); then export CHROMIUM="$found" && return; fi
+  done
+  return 1
+}
+
+# A version manager's Python may precede the system's, which has the distribution's packages.
+find_python() {
+  for candidate in "${PYTHON:-}" python3 /usr/bin/python3; do
+    if [ -n "$candidate" ] && "$candidate" -c 'import kafka, confluent_kafka' 2>/dev/null; then
+      PYTHON=$(command -v "$candidate")
+      export PYTHON && return
+    fi
+  done
+  return 1
+}
+
+find_postgres() {
+  for candidate in "${POSTGRES_BIN:-}/initdb" "$(command -v initdb || true)" /usr/lib/postgresql/*/bin/initdb /usr/libexec/postgresql*/initdb \
+    /opt/homebrew/opt/postgresql*/bin/initdb /usr/local/opt/postgresql*/bin/initdb; do
+    if [ -x "$candidate" ]; then export POSTGRES_BIN="${candidate%/initdb}" && return; fi
+  done
+  return 1
+}
+
+find_kafka_go() {
+  for candidate in "${KAFKA_GO_PATH:-}" /usr/share/gocode; do
+    if [ -d "$candidate/src/github.com/segmentio/kafka-go" ]; then export KAFKA_GO_PATH="$candidate" && return; fi
+  done
+  return 1
+}
+
+check_client_programs() {
+  has jq || lacks jq jq jq jq jq
+  has kcat || lacks kcat kcat kcat kcat kcat
+  find_python || lacks 'kafka-python and confluent-kafka' 'python3-kafka python3-confluent-kafka' - - - \
+    'pip install kafka-python confluent-kafka, in a virtual environment whose python is in PYTHON'
+  has go || lacks Go golang-go golang go go
+  find_kafka_go || lacks kafka-go golang-github-segmentio-kafka-go-dev - - - 'set KAFKA_GO_PATH to a GOPATH with github.com/segmentio/kafka-go'
+  has wrk || lacks wrk wrk - wrk wrk
+  { has promtool && has prometheus; } || lacks Prometheus prometheus - prometheus prometheus 'download it from https://prometheus.io and add it to PATH'
+  find_chromium || lacks Chromium chromium chromium chromium - 'install Chrome or Chromium, and set CHROMIUM to its path'
+}
+
+check_test_programs() {
+  has bash || lacks bash bash bash bash bash
+  has openssl || lacks openssl openssl openssl openssl openssl
+  has ps || lacks ps procps procps-ng procps-ng -
+  [ "$mode" != unit ] || return 0
+  has curl || lacks curl curl curl curl curl
+  if [ "$mode" != modules ]; then has shellcheck || lacks ShellCheck shellcheck ShellCheck shellcheck shellcheck; fi
+  if selects system-tests; then check_client_programs; fi
+  if selects controller-service; then find_postgres || lacks PostgreSQL postgresql postgresql-server postgresql postgresql@17; fi
+  if selects deploy && [ "$(uname -s)" = Linux ]; then
+    has dash || lacks dash dash dash dash dash
+    has busybox || lacks BusyBox busybox busybox busybox -
+  fi
+  # Only root can install the Debian package and start a container engine. Other users skip these tests, and the summary says so.
+  [ "$package_manager" = apt-get ] || return 0
+  if [ "$mode" = swarm ]; then has lintian || lacks lintian lintian - - -; fi
+  [ "$(id -u)" -eq 0 ] || return 0
+  if selects deploy; then has systemd-sysusers || lacks systemd-sysusers 'systemd-standalone-sysusers systemd-standalone-tmpfiles' - - -; fi
+  if [ "$mode" = swarm ]; then
+    has dockerd || lacks Docker docker.io - - -
+    has docker-compose || lacks docker-compose docker-compose - - -
+    has debootstrap || lacks debootstrap debootstrap - - -
+  fi
+}
