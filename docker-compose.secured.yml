@@ -1,10 +1,10 @@
-# The cluster of docker-compose.yml with encryption, passwords and rights (docs/SECURITY.md):
+# The cluster of docker-compose.yml with encryption, authentication and authorization (docs/SECURITY.md):
 #
 #   docker compose -f docker-compose.yml -f docker-compose.secured.yml up -d
 #   docker compose cp gateway-1:/secured/clients .        the first user's client.properties, and ca.pem to trust
 #   curl --cacert clients/ca.pem -u admin https://localhost:8080/topics
 #
-# The first start makes the certificates and the first user. They stay in the volume `secured`.
+# The first start creates the certificates and the first user. They are stored in the volume `secured`.
 
 x-security: &security
   KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: KAFKA:SASL_SSL,HOST:SASL_SSL,CONTROLLER:SASL_SSL
@@ -16,7 +16,7 @@ x-security: &security
   KAFKA_AUTHORIZER_CLASS_NAME: org.apache.kafka.metadata.authorizer.StandardAuthorizer
   KAFKA_SUPER_USERS: User:admin
   TAFFRAIL_SECURITY_NODESECRETFILE: /secured/security/node.secret
-  # HTTP of all nodes, since metrics need a password too.
+  # HTTPS on all nodes, because metrics also require authentication.
   SERVER_SSL_CERTIFICATE: "file:/secured/security/node.pem"
   SERVER_SSL_CERTIFICATEPRIVATEKEY: "file:/secured/security/node.pem"
   SERVER_SSL_TRUSTCERTIFICATE: "file:/secured/security/ca.pem"
@@ -55,13 +55,13 @@ services:
   gateway-1: {<<: *secured, environment: *security}
   gateway-2: {<<: *secured, environment: *security}
 
-  # It signs in as the first user. Outside of a trial, make a user for it (docs/DEPLOY.md).
+  # Authenticates as the first user. In production, create a dedicated user (docs/DEPLOY.md).
   connect: {<<: *secured, environment: {TAFFRAIL_CONFIG: /secured/clients/client.properties}}
 
-  # It reads the metrics as the first user. Outside of a trial, make a user who may only DESCRIBE the cluster.
+  # Scrapes metrics as the first user. In production, create a user with only DESCRIBE permission on the cluster.
   prometheus:
     <<: *secured
-    # The volume is for the user of the nodes alone.
+    # Only the nodes' user can read the volume.
     user: "0"
     command: ["--config.file=/etc/prometheus/secured.yml", "--storage.tsdb.path=/prometheus"]
 

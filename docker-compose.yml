@@ -1,20 +1,20 @@
-# Taffrail on one machine: three controllers, three brokers, two gateways. docs/DEPLOY.md says more.
+# Taffrail on one machine: three controllers, three brokers, two gateways. See docs/DEPLOY.md.
 #
 #   ./taffrail build && docker compose build
 #   docker compose up -d
 #   curl -d '{"orderId":1}' localhost:8080/topics/orders/records
 #   kcat -b localhost:9092 -C -t orders -e
 #
-#   docker compose --profile observability up -d     also Prometheus (localhost:9090) and Grafana (localhost:3000)
-#   docker compose --profile connect up -d           also a worker of Kafka Connect (localhost:8083), after ./taffrail build connect
+#   docker compose --profile observability up -d     adds Prometheus (localhost:9090) and Grafana (localhost:3000)
+#   docker compose --profile connect up -d           adds a Kafka Connect worker (localhost:8083), after ./taffrail build connect
 #
 # Each broker and gateway has two Kafka listeners. KAFKA is for containers in this network, which can resolve broker-1.
 # HOST is for clients on your machine, and advertises localhost with the published port. A client gets the addresses of the listener that it uses.
-# All ports are published on loopback only, since nobody is asked for a password. docker-compose.secured.yml changes that. To publish them elsewhere, set both TAFFRAIL_BIND and TAFFRAIL_HOST: `TAFFRAIL_BIND=0.0.0.0 TAFFRAIL_HOST=10.0.0.7`.
+# All ports are published on loopback only, because authentication is disabled; docker-compose.secured.yml enables it. To publish them elsewhere, set both TAFFRAIL_BIND and TAFFRAIL_HOST: `TAFFRAIL_BIND=0.0.0.0 TAFFRAIL_HOST=10.0.0.7`.
 
 x-service: &service
   restart: unless-stopped
-  # Before a broker stops, it moves its leaderships to other brokers.
+  # Before a broker stops, it transfers partition leadership to other brokers.
   stop_grace_period: 30s
 
 x-cluster: &cluster
@@ -55,7 +55,7 @@ x-gateway-settings: &gateway-settings
   <<: *cluster
   TAFFRAIL_GATEWAY_CONTROLLERS: *controllers
   TAFFRAIL_GATEWAY_FURTHERLISTENERS: HOST://0.0.0.0:19092
-  # http://connect:8083 has the dashboard show the connectors of the profile `connect`.
+  # Set to http://connect:8083 to show the connectors of the `connect` profile in the dashboard.
   TAFFRAIL_GATEWAY_CONNECTURL: ${TAFFRAIL_GATEWAY_CONNECTURL:-}
 
 services:
@@ -120,7 +120,7 @@ services:
       TAFFRAIL_GATEWAY_FURTHERADVERTISED: HOST://${TAFFRAIL_HOST:-localhost}:9492
     ports: ["${TAFFRAIL_BIND:-127.0.0.1}:8081:8080", "${TAFFRAIL_BIND:-127.0.0.1}:9492:19092"]
 
-  # Workers share their connectors. Plugins are folders in data/plugins, or in CONNECT_PLUGINS.
+  # A worker in distributed mode. Plugins are directories in data/plugins, or in CONNECT_PLUGINS.
   connect:
     <<: *service
     profiles: [connect]

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: taffrail
-description: A distributed commit log that anyone can POST to, for any Kafka client and everything that speaks HTTP.
+description: A distributed commit log that anyone can POST to, for Kafka clients and HTTP clients.
 type: application
 version: 0.2.0
 appVersion: "0.2.0"

@@ -1,27 +1,27 @@
-# Every value with its meaning. values.schema.json refuses what is not here.
+# All supported values. values.schema.json rejects any others.
 
-# The prefix of all names; by default the release's name.
+# The prefix of all resource names. Defaults to the release name.
 nameOverride: ""
-# The DNS domain of the Kubernetes cluster. Controllers use each other's full names, since a pod finds its own full name in /etc/hosts before a DNS server has it.
+# The DNS domain of the Kubernetes cluster. Controllers use fully qualified names, because a pod finds its own in /etc/hosts before DNS has it.
 clusterDomain: cluster.local
 
 image:
-  # The images are REPOSITORY-controller, REPOSITORY-broker and REPOSITORY-gateway, made from deploy/image/Dockerfile.
+  # The images are REPOSITORY-controller, REPOSITORY-broker and REPOSITORY-gateway, built from deploy/image/Dockerfile.
   repository: taffrail
-  # By default the chart's appVersion.
+  # Defaults to the chart's appVersion.
   tag: ""
   pullPolicy: IfNotPresent
-  # Names of secrets.
+  # Names of image pull secrets.
   pullSecrets: []
 
-# Kafka's broker settings, the same on every node. A change at run time (kafka-configs, or PUT over HTTP) takes precedence.
+# Kafka broker settings, applied to every node. Dynamic changes (kafka-configs, or PUT over HTTP) take precedence.
 settings:
   default.replication.factor: "3"
   min.insync.replicas: "2"
   offsets.topic.replication.factor: "3"
 
 controller:
-  # Fixed when the cluster is first installed: 1, 3 or 5. Three tolerate the loss of one, five that of two.
+  # Fixed when the cluster is first installed: 1, 3 or 5. Three controllers tolerate one failure, five tolerate two.
   replicas: 3
   heap: 256m
   directMemory: 128m
@@ -30,19 +30,19 @@ controller:
     limits: {memory: 1Gi}
   storage:
     size: 10Gi
-    # By default the storage class of the Kubernetes cluster. Every acknowledgement waits for this disk.
+    # Defaults to the cluster's default storage class. Every acknowledgement waits for this disk.
     className: ""
   nodeSelector: {}
   tolerations: []
   podAnnotations: {}
-  # More environment variables, as Kubernetes writes them.
+  # Additional environment variables, in Kubernetes format.
   env: []
 
 broker:
   replicas: 3
   heap: 512m
   directMemory: 1g
-  # The memory that the JVM leaves is the page cache, from which consumers are served.
+  # Memory that the JVM does not use serves as page cache for consumers.
   resources:
     requests: {cpu: "1", memory: 2Gi}
     limits: {memory: 4Gi}
@@ -58,7 +58,7 @@ gateway:
   replicas: 2
   heap: 512m
   directMemory: 512m
-  # Of the limit, statements in SQL may take 770 MB: two processes, each with 256 MB and a quarter of the heap.
+  # SQL queries can use up to 770 MB of the limit: two processes, each with 256 MB plus a quarter of the heap.
   resources:
     requests: {cpu: 500m, memory: 1Gi}
     limits: {memory: 2Gi}
@@ -70,76 +70,76 @@ gateway:
     type: ClusterIP
     annotations: {}
 
-# Workers of Kafka Connect beside the cluster; they share their connectors. The image is REPOSITORY-connect.
+# Kafka Connect workers in distributed mode. The image is REPOSITORY-connect.
 connect:
   enabled: false
   replicas: 1
-  # For all connectors of a worker.
+  # Shared by all connectors of a worker.
   heap: 1g
   resources:
     requests: {cpu: 250m, memory: 1Gi}
     limits: {memory: 2Gi}
-  # Settings of workers in Kafka's names, in quotes.
+  # Kafka Connect worker settings, with quoted values.
   settings: {}
-  # A volume with a folder for each plugin, as Kubernetes writes it: {persistentVolumeClaim: {claimName: plugins}}. By default an empty one.
+  # A Kubernetes volume with one directory per plugin, such as {persistentVolumeClaim: {claimName: plugins}}. Empty by default.
   plugins: {}
-  # Names of secrets for settings of connectors, which name them as ${directory:/etc/connect/secrets/NAME:KEY}.
+  # Names of secrets that connector settings can refer to as ${directory:/etc/connect/secrets/NAME:KEY}.
   secrets: []
-  # With security.enabled: a secret with the keys username and password, as which workers sign in (docs/DEPLOY.md has the rights that they need).
+  # With security.enabled: a secret with the keys username and password, with which the workers authenticate (docs/DEPLOY.md lists the required permissions).
   userSecretName: ""
   nodeSelector: {}
   tolerations: []
   podAnnotations: {}
   env: []
 
-# Whether pods of one kind run on different nodes: soft (if possible), hard (or stay pending), none. They are always spread over zones if possible.
+# Whether pods of the same role run on different nodes: soft (preferred), hard (required) or none. Pods are always spread across zones if possible.
 antiAffinity: soft
 
-# The node's label that names its rack, for the placement of replicas and for reads from the nearest one. Read by an init container, which needs a ClusterRole.
+# The node label that provides the rack, used for replica placement and for fetching from the closest replica. An init container reads it, which requires a ClusterRole.
 rack:
   enabled: true
   nodeLabel: topology.kubernetes.io/zone
 
-# How many pods may be evicted at a time: as many controllers as the quorum can lose (none of a single one), one broker, and one gateway.
+# Limits concurrent evictions to as many controllers as the quorum can lose (none if there is only one), one broker, and one gateway.
 podDisruptionBudget:
   enabled: true
 
-# For Kafka clients outside of the Kubernetes cluster: a service for each broker and gateway, and the addresses that clients get. Gateways
-# become a StatefulSet, since a client must reach the gateway that coordinates its group.
+# Access for Kafka clients outside the Kubernetes cluster: a service and an advertised address for each broker and gateway. Gateways
+# become a StatefulSet, because a client must reach the gateway that coordinates its group.
 external:
   enabled: false
   # LoadBalancer or NodePort.
   type: LoadBalancer
-  # host:port, in which {index} is the pod's number and {30100+index} a sum with it, as needed with NodePort.
+  # host:port, where {index} is the pod's ordinal and {30100+index} adds an offset to it, as NodePort requires.
   advertised:
     broker: "broker-{index}.kafka.example.org:9092"
     gateway: "gateway-{index}.kafka.example.org:9092"
-  # With type NodePort: the port of the first broker and of the first gateway; each further pod's is one higher.
+  # With type NodePort: the port of the first broker and of the first gateway; each additional pod uses the next port.
   nodePorts:
     broker: 30100
     gateway: 30200
-  # {index} is the pod's number here too, as in external-dns.alpha.kubernetes.io/hostname: "broker-{index}.kafka.example.org".
+  # {index} is the pod's ordinal here too, as in external-dns.alpha.kubernetes.io/hostname: "broker-{index}.kafka.example.org".
   annotations:
     broker: {}
     gateway: {}
 
-# TLS of the gateways' HTTP; with security.enabled, of all listeners.
+# TLS for the gateways' HTTP port; with security.enabled, for all listeners.
 tls:
   enabled: false
-  # A secret with tls.crt and tls.key, and for security.enabled also ca.crt and tls-combined.pem (the key, then the certificates); made by cert-manager under this name where that is enabled. By default NAME-tls.
+  # A secret with tls.crt and tls.key, and for security.enabled also ca.crt and tls-combined.pem (the key, then the certificates). If cert-manager is enabled, it creates this secret. Defaults to NAME-tls.
   secretName: ""
   certManager:
     enabled: false
     issuer: {name: "", kind: Issuer}
-    # Names beside those of the service.
+    # DNS names in addition to the service's.
     dnsNames: []
 
-# Encryption, passwords and rights at every listener (docs/SECURITY.md). It needs tls.enabled. Gateways become a StatefulSet, since a certificate names them.
+# Encryption, authentication and authorization on all listeners (docs/SECURITY.md). Requires tls.enabled. Gateways become a StatefulSet, because the certificate lists their names.
 security:
   enabled: false
-  # A secret with the files node.secret and first-users, which `taffrail secure` writes into the folder security.
+  # A secret with the files node.secret and first-users, which `taffrail secure` writes to the security directory.
   secretName: ""
-  # Who may do everything; the first user should be one of them.
+  # Users with full access. Include the first user.
   superUsers: [admin]
 
 ingress:
@@ -147,27 +147,27 @@ ingress:
   className: ""
   annotations: {}
   host: taffrail.example.org
-  # A secret for the ingress's own TLS; by default none.
+  # The TLS secret of the ingress. Not set by default.
   tlsSecretName: ""
 
-# Which pods may connect. Without security.enabled nothing else restricts access.
+# Restricts which pods can connect. Without security.enabled, nothing else restricts access.
 networkPolicy:
   enabled: false
-  # NetworkPolicyPeers that may connect to the Kafka and HTTP ports of brokers and gateways; by default all pods of the namespace.
+  # NetworkPolicyPeers that may connect to the Kafka and HTTP ports of brokers and gateways; defaults to all pods in the namespace.
   clients:
     - podSelector: {}
   # NetworkPolicyPeers that may read the metrics of all pods.
   monitoring: []
 
 monitoring:
-  # With security.enabled, userSecretName names a secret with the keys username and password, of a user who may DESCRIBE the cluster.
+  # With security.enabled, userSecretName names a secret with the keys username and password, for a user with DESCRIBE permission on the cluster.
   serviceMonitor: {enabled: false, interval: 15s, labels: {}, userSecretName: ""}
   prometheusRule: {enabled: false, labels: {}}
   # A ConfigMap for Grafana's sidecar.
   dashboards: {enabled: false, labels: {grafana_dashboard: "1"}}
 
 serviceAccount:
-  # By default NAME.
+  # Defaults to NAME.
   name: ""
   create: true
   annotations: {}

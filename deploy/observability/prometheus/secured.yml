@@ -1,4 +1,4 @@
-# The same as prometheus.yml for nodes that ask for passwords (docker-compose.secured.yml).
+# The same as prometheus.yml for nodes that require authentication (docker-compose.secured.yml).
 global:
   scrape_interval: 10s
   evaluation_interval: 10s

@@ -153,7 +153,7 @@ valueFrom:
 {{/* Kafka's names for encryption, passwords and rights, the same on all nodes. Argument: $ */}}
 {{- define "taffrail.securityEnv" -}}
 {{- if .Values.security.enabled }}
-{{- if not .Values.tls.enabled }}{{ fail "security.enabled needs tls.enabled: passwords are not sent in clear" }}{{ end }}
+{{- if not .Values.tls.enabled }}{{ fail "security.enabled needs tls.enabled: passwords must not be sent in plaintext" }}{{ end }}
 - name: KAFKA_LISTENER_SECURITY_PROTOCOL_MAP
   value: KAFKA:SASL_SSL,CONTROLLER:SASL_SSL,EXTERNAL:SASL_SSL
 - name: KAFKA_SASL_ENABLED_MECHANISMS
@@ -197,7 +197,7 @@ valueFrom:
 {{- if .Values.security.enabled }}
 - name: security
   secret:
-    secretName: {{ required "security.secretName is empty: name the secret with node.secret and first-users" .Values.security.secretName }}
+    secretName: {{ required "security.secretName is empty: specify the secret with node.secret and first-users" .Values.security.secretName }}
     defaultMode: 0440
 {{- end }}
 {{- end -}}

@@ -34,7 +34,7 @@ spec:
   replicas: {{ .Values.broker.replicas }}
   podManagementPolicy: Parallel
   updateStrategy: {type: RollingUpdate}
-  # A broker is ready when it is in sync again; only then Kubernetes restarts the next one.
+  # A broker is ready when it is in sync again; only then does Kubernetes restart the next one.
   minReadySeconds: 5
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
   selector:

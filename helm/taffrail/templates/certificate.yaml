@@ -9,10 +9,10 @@ spec:
   secretName: {{ include "taffrail.tlsSecret" . }}
   privateKey: {algorithm: ECDSA, size: 256, encoding: PKCS8, rotationPolicy: Always}
   issuerRef:
-    name: {{ required "tls.certManager.issuer.name is empty: name the issuer that signs" .Values.tls.certManager.issuer.name }}
+    name: {{ required "tls.certManager.issuer.name is empty: specify the cert-manager issuer" .Values.tls.certManager.issuer.name }}
     kind: {{ .Values.tls.certManager.issuer.kind }}
 {{- if .Values.security.enabled }}
-  # Kafka's settings want the key and the certificates in one file.
+  # Kafka's settings require the key and the certificates in one file.
   additionalOutputFormats: [{type: CombinedPEM}]
 {{- end }}
   dnsNames:

@@ -1,6 +1,6 @@
 {{- if .Values.connect.enabled }}
 {{- $name := include "taffrail.name" . }}
-# Workers of Kafka Connect keep all that they know in topics, so they are a Deployment.
+# Kafka Connect workers store all state in topics, so they are a Deployment.
 apiVersion: v1
 kind: Service
 metadata:
@@ -39,12 +39,12 @@ spec:
               value: {{ .Values.connect.heap | quote }}
             - name: CONNECT_BOOTSTRAP_SERVERS
               value: {{ include "taffrail.bootstrap" . }}
-            # Workers pass requests on to each other.
+            # Workers forward requests to each other.
             - name: CONNECT_REST_ADVERTISED_HOST_NAME
               valueFrom:
                 fieldRef: {fieldPath: status.podIP}
 {{- if .Values.security.enabled }}
-{{- $user := required "connect.userSecretName is empty: with security.enabled workers sign in; name a secret with username and password" .Values.connect.userSecretName }}
+{{- $user := required "connect.userSecretName is empty: with security.enabled, workers must authenticate; specify a secret with username and password" .Values.connect.userSecretName }}
             - name: WORKER_USER
               valueFrom:
                 secretKeyRef: {name: {{ $user }}, key: username}
@@ -69,7 +69,7 @@ spec:
 {{- with .Values.connect.env }}
 {{- toYaml . | nindent 12 }}
 {{- end }}
-          # A worker is ready when it has read what all workers share. A start looks through all plugins.
+          # A worker is ready once it has read the shared state. Start-up scans all plugins.
           startupProbe:
             httpGet: {path: /health, port: http}
             periodSeconds: 2

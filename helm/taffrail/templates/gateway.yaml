@@ -114,7 +114,7 @@ spec:
 {{- include "taffrail.securityEnv" . | nindent 12 }}
 {{- include "taffrail.env" (list . .Values.gateway) | nindent 12 }}
 {{- include "taffrail.probes" $scheme | nindent 10 }}
-          # Services and ingresses send requests to a stopping pod for some more seconds.
+          # Services and ingresses send requests to a stopping pod for a few more seconds.
           lifecycle:
             preStop:
               exec: {command: [sleep, "5"]}

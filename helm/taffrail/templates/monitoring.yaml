@@ -34,7 +34,7 @@ spec:
       tlsConfig: {insecureSkipVerify: true}
 {{- end }}
 {{- if $.Values.security.enabled }}
-{{- $user := required "monitoring.serviceMonitor.userSecretName is empty: with security.enabled metrics are for users; name a secret with username and password" $.Values.monitoring.serviceMonitor.userSecretName }}
+{{- $user := required "monitoring.serviceMonitor.userSecretName is empty: with security.enabled, metrics require authentication; specify a secret with username and password" $.Values.monitoring.serviceMonitor.userSecretName }}
       basicAuth:
         username: {name: {{ $user }}, key: username}
         password: {name: {{ $user }}, key: password}

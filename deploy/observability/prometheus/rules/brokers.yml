@@ -7,7 +7,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }}: log directory {{ $labels.directory }} has failed"
-          description: "Its partitions are no longer served by this broker. Replace the disk and restart the broker: the replicas come back from the others."
+          description: "This broker no longer serves the partitions in it. Replace the disk and restart the broker: the replicas are restored from other brokers."
 
       - alert: TaffrailStrayLogs
         expr: taffrail_stray_logs > 0
@@ -22,16 +22,16 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: {{ $value | humanizePercentage }} of the disk of {{ $labels.directory }} are left"
-          description: "A full disk refuses writes until there is room. Lower retention.ms or retention.bytes, move partitions, or add disk."
+          summary: "{{ $labels.instance }}: {{ $value | humanizePercentage }} of the disk of {{ $labels.directory }} is free"
+          description: "A full disk rejects writes until space is available. Reduce retention.ms or retention.bytes, move partitions, or add disk space."
 
       - alert: TaffrailDiskFillsSoon
         expr: predict_linear(taffrail_disk_free_bytes[1h], 4 * 3600) < 0
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: the disk of {{ $labels.directory }} is full within four hours"
-          description: "As it has filled in the last hour. Lower retention.ms or retention.bytes, move partitions, or add disk."
+          summary: "{{ $labels.instance }}: the disk of {{ $labels.directory }} will be full within four hours"
+          description: "Based on the growth in the last hour. Reduce retention.ms or retention.bytes, move partitions, or add disk space."
 
       - alert: TaffrailReplicaLag
         expr: max by (instance, topic) (taffrail_replica_lag_seconds) > 30
@@ -39,14 +39,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is {{ $value | humanizeDuration }} behind in {{ $labels.topic }}"
-          description: "The follower does not keep up with its leader, and is not in sync. It may be catching up after a start."
+          description: "The follower is lagging behind its leader and is out of sync. It may be catching up after a restart."
 
       - alert: TaffrailSyncSlow
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(taffrail_sync_seconds_bucket[5m]))) > 0.5
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: one sync in a hundred takes {{ $value | humanizeDuration }}"
+          summary: "{{ $labels.instance }}: p99 sync latency is {{ $value | humanizeDuration }}"
           description: "Every write with acks=all waits for a sync. The disk is overloaded or failing."
 
       - alert: TaffrailProduceSlow
@@ -54,24 +54,24 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: one produce in a hundred takes {{ $value | humanizeDuration }}"
-          description: "Producers wait. Look at the sync times of this broker and of its followers."
+          summary: "{{ $labels.instance }}: p99 produce latency is {{ $value | humanizeDuration }}"
+          description: "Producers are being delayed. Check the sync latency of this broker and its followers."
 
       - alert: TaffrailProduceRefused
         expr: rate(taffrail_produce_failures_total[5m]) > 1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} refuses {{ $value | humanize }} appends a second"
-          description: "After an election this lasts a moment. For longer: clients with old metadata, too few replicas in sync, a full disk, or batches over max.message.bytes."
+          summary: "{{ $labels.instance }} is rejecting {{ $value | humanize }} appends per second"
+          description: "This is normal briefly after an election. If it persists, check for clients with stale metadata, too few in-sync replicas, a full disk, or batches that exceed max.message.bytes."
 
       - alert: TaffrailCompactorDead
         expr: taffrail_compactor_dead_threads > 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: {{ $value }} threads that compacted logs have ended"
-          description: "Without them, logs of compacted topics grow, __consumer_offsets as well. The broker's log has the fault; a restart begins compaction again."
+          summary: "{{ $labels.instance }}: {{ $value }} compaction threads have died"
+          description: "Compacted topics, including __consumer_offsets, keep growing. Check the broker's log for the cause, and restart the broker to resume compaction."
 
       - alert: TaffrailCompactionFails
         expr: taffrail_uncompactable_logs > 0
@@ -79,15 +79,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot compact {{ $value }} logs"
-          description: "They grow. The dashboard names them with the reason: a damaged batch, a full disk, or keys for which log.cleaner.dedupe.buffer.size is too small."
+          description: "These logs keep growing. The dashboard lists them with the cause: a damaged batch, a full disk, or a log.cleaner.dedupe.buffer.size that is too small for their keys."
 
       - alert: TaffrailCompactionBehind
         expr: min_over_time(taffrail_compaction_due_bytes[1h]) > 1000000000 and deriv(taffrail_compaction_due_bytes[1h]) > 0
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} compacts more slowly than producers write: {{ $value | humanize1024 }}B wait"
-          description: "Raise log.cleaner.threads or log.cleaner.dedupe.buffer.size, or lift log.cleaner.io.max.bytes.per.second."
+          summary: "{{ $labels.instance }} is compacting more slowly than producers write: {{ $value | humanize1024 }}B backlog"
+          description: "Increase log.cleaner.threads, log.cleaner.dedupe.buffer.size or log.cleaner.io.max.bytes.per.second."
 
       - alert: TaffrailTransactionHangs
         expr: taffrail_transactions_oldest_seconds > 3600
@@ -95,12 +95,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: a transaction has been open for {{ $value | humanizeDuration }}"
-          description: "Consumers with isolation.level=read_committed wait for its end, and compaction too. Coordinators end transactions after transaction.timeout.ms. `taffrail transaction list --older-than 1h` names those they know; kafka-transactions find-hanging names one that none knows. `taffrail transaction abort` ends either."
+          description: "It blocks read_committed consumers and compaction. Coordinators abort transactions after transaction.timeout.ms. `taffrail transaction list --older-than 1h` lists those known to a coordinator; kafka-transactions find-hanging finds hanging ones. `taffrail transaction abort` aborts either kind."
 
       - alert: TaffrailHeapAlmostFull
         expr: max by (instance) (jvm_memory_usage_after_gc{area="heap"}) > 0.9
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its heap after collections"
-          description: "Give the process more heap (TAFFRAIL_HEAP), or look for what holds it."
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its heap after garbage collection"
+          description: "Increase the heap (TAFFRAIL_HEAP), or find out what is using it."

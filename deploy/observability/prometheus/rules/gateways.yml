@@ -8,15 +8,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Group {{ $labels.group }} is {{ $value | humanizeDuration }} behind in {{ $labels.topic }}"
-          description: "The age of the first record that it has not read. Its members are too slow, stopped, or stuck on a record."
+          description: "This is the age of the oldest record that the group has not consumed. Its members are too slow, stopped, or stuck on a record."
 
       - alert: TaffrailGroupWithoutMembers
         expr: (sum by (cluster, namespace, group) (taffrail_group_lag_records) > 0) and on (cluster, namespace, group) (sum by (cluster, namespace, group) (taffrail_group_members) < 1)
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "Group {{ $labels.group }} has no members, and {{ $value }} unread records"
-          description: "Start its members, or delete the group when it is no longer wanted."
+          summary: "Group {{ $labels.group }} has no members and {{ $value }} unconsumed records"
+          description: "Start its consumers, or delete the group if it is no longer needed."
 
       - alert: TaffrailRebalancesOften
         expr: sum by (cluster, namespace, group) (increase(taffrail_group_rebalances_total[10m])) > 10
@@ -24,21 +24,21 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Group {{ $labels.group }} has rebalanced {{ $value | humanize }} times in ten minutes"
-          description: "Members join and leave often, or take longer than max.poll.interval.ms for a batch."
+          description: "Members are joining and leaving frequently, or take longer than max.poll.interval.ms to process a batch."
 
       - alert: TaffrailUnavailable
         expr: max by (cluster, namespace) (increase(taffrail_unavailability_seconds_total[5m])) > 10
         labels: {severity: critical}
         annotations:
-          summary: "For {{ $value | humanizeDuration }} of the last five minutes no record came through"
-          description: "A gateway with taffrail.gateway.canary writes a record a second and reads it back. Users have the same problem: look for partitions without a leader or below min.insync.replicas, and at the network between gateways and brokers."
+          summary: "No canary record was delivered for {{ $value | humanizeDuration }} of the last five minutes"
+          description: "A gateway with taffrail.gateway.canary writes one record per second and reads it back. Clients are affected in the same way: check for partitions without a leader or below min.insync.replicas, and check the network between gateways and brokers."
 
       - alert: TaffrailConnectionsRefused
         expr: sum by (instance) (increase(taffrail_websocket_refused_total[5m]) + increase(taffrail_http_streams_refused_total[5m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has refused {{ $value | humanize }} WebSockets and event streams in five minutes"
-          description: "The maximum is open. Add a gateway, or give this one a larger heap (TAFFRAIL_HEAP); the refusals name the limit."
+          summary: "{{ $labels.instance }} has rejected {{ $value | humanize }} WebSockets and event streams in five minutes"
+          description: "The connection limit is reached. Add a gateway, or increase this gateway's heap (TAFFRAIL_HEAP); the error responses state the limit."
 
       - alert: TaffrailAlmostFull
         expr: |
@@ -51,20 +51,20 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is at {{ $value | humanizePercentage }} of one of its limits"
-          description: "The limits are those of connections, REST consumers, WebSockets, event streams and partitions; the node refuses more. Compare each of these metrics with its _max. Add nodes, or give this one a larger heap (TAFFRAIL_HEAP)."
+          description: "The limits apply to connections, REST consumers, WebSockets, event streams and partitions; the node rejects anything above them. Compare each of these metrics with its _max. Add nodes, or increase this node's heap (TAFFRAIL_HEAP)."
 
       - alert: TaffrailSocketsSkip
         expr: sum by (instance) (rate(taffrail_websocket_dropped_total[5m])) > 100
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: sockets skip {{ $value | humanize }} records a second"
-          description: "Their clients read too slowly, and asked for on_slow=skip. Filter on the server, or read with a group."
+          summary: "{{ $labels.instance }}: sockets are skipping {{ $value | humanize }} records per second"
+          description: "Their clients are reading too slowly and requested on_slow=skip. Filter on the server, or consume with a group."
 
       - alert: TaffrailHttpRefuses
         expr: sum by (instance) (increase(taffrail_http_memory_refused_total[5m])) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} refused {{ $value | humanize }} HTTP requests in five minutes"
-          description: "Uploads and pages need more memory than is reserved for them, so some get 503. Send less at once, add gateways, or raise taffrail.gateway.request-bytes-max."
+          summary: "{{ $labels.instance }} rejected {{ $value | humanize }} HTTP requests in five minutes"
+          description: "Uploads and pages need more memory than is reserved for them, so some receive 503. Send less data at once, add gateways, or increase taffrail.gateway.request-bytes-max."

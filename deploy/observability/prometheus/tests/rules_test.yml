@@ -23,8 +23,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: taffrail, instance: "broker-1:8080"}
             exp_annotations:
-              summary: "broker-1:8080 does not answer"
-              description: "The node has not answered a scrape for a minute. Other brokers lead its partitions if their replicas were in sync. Look at its log, and start it again."
+              summary: "broker-1:8080 is not responding"
+              description: "The node has not responded to a scrape for a minute. Other brokers lead its partitions if their replicas were in sync. Check its log, and restart it."
 
   - name: an election is quick, and a quorum that is lost is reported
     interval: 10s
@@ -42,8 +42,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "No controller leads"
-              description: "Topics cannot be changed and no leader can be elected, while existing leaders go on serving. A majority of the controllers must run and reach each other."
+              summary: "No active controller"
+              description: "Topics cannot be changed and no partition leader can be elected, but existing leaders continue to serve. A majority of the controllers must be running and able to reach each other."
       - eval_time: 4m
         alertname: TaffrailTwoControllers
         exp_alerts: []

@@ -1,4 +1,4 @@
-# The dashboards lie beside, mounted at /var/lib/grafana/dashboards.
+# The dashboards are mounted at /var/lib/grafana/dashboards.
 apiVersion: 1
 providers:
   - name: taffrail

@@ -46,8 +46,7 @@ public final class LoadOptions {
         }
         int value = Integer.parseInt(text);
         if (value < 1) {
-            throw new IllegalArgumentException(
-                    "--" + name + " " + value + " is below the minimum of 1");
+            throw new IllegalArgumentException("--" + name + " " + value + " is below 1: raise it");
         }
         return value;
     }

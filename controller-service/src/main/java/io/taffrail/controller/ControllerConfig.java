@@ -30,17 +30,17 @@ public record ControllerConfig(
         brokerDefaults = Map.copyOf(brokerDefaults);
         if (port < NO_LISTENER || port > 65_535) {
             throw new IllegalArgumentException(
-                    "controller port %d is not in 0..65535: choose another, or %d for none"
+                    "controller port %d is outside the range 0 to 65535: choose another, or %d for none"
                             .formatted(port, NO_LISTENER));
         }
         if (sessionTimeoutMs < 100) {
             throw new IllegalArgumentException(
-                    "session timeout of %d ms is below 100: raise it, or pauses look like deaths"
+                    "session timeout of %d ms is below 100: increase it, or pauses will be mistaken for failures"
                             .formatted(sessionTimeoutMs));
         }
         if (followedEventsMax < 1) {
             throw new IllegalArgumentException(
-                    "%d events kept for followers is below 1: raise it"
+                    "the number of events retained for followers, %d, is below 1: increase it"
                             .formatted(followedEventsMax));
         }
         SettingsReview.require(brokerDefaults);

@@ -107,7 +107,7 @@ public final class ControllerNode implements AutoCloseable {
                             RequestObserver.NONE,
                             access,
                             name -> security.ofController());
-            LOG.info("controller listens on {}:{}", config.host(), port());
+            LOG.info("controller listening on {}:{}", config.host(), port());
         }
     }
 

@@ -87,7 +87,7 @@ final class FileSettings implements MetadataLog.Listener {
     private static void onReply(CommandReply reply) {
         if (reply instanceof Refused refused) {
             LOG.warn(
-                    "the settings of this controller's file do not hold for the cluster yet: {}",
+                    "the settings in this controller's file are not applied to the cluster yet: {}",
                     refused.rejected().message());
         }
     }

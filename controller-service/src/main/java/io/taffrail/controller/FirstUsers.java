@@ -59,7 +59,7 @@ public final class FirstUsers implements MetadataLog.Listener {
             lines = Files.readAllLines(file);
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "taffrail.controller.first-users-file %s cannot be read (%s): `taffrail secure` writes one"
+                    "taffrail.controller.first-users-file %s cannot be read (%s): create it with `taffrail secure`"
                             .formatted(file, e),
                     e);
         }
@@ -72,7 +72,8 @@ public final class FirstUsers implements MetadataLog.Listener {
             String[] words = line.split(" ");
             if (words.length != WORDS || !words[2].matches("\\d{1,9}")) {
                 throw new IllegalArgumentException(
-                        "%s, line %d: write USER MECHANISM ITERATIONS SALT STORED-KEY SERVER-KEY, as `taffrail secure` does"
+                        ("%s, line %d: expected USER MECHANISM ITERATIONS SALT STORED-KEY SERVER-KEY, as written by"
+                                        + " `taffrail secure`")
                                 .formatted(file, i + 1));
             }
             edits.computeIfAbsent(words[0], _ -> new ArrayList<>())
@@ -131,7 +132,8 @@ public final class FirstUsers implements MetadataLog.Listener {
                     .thenAccept(FirstUsers::onReply);
         } else {
             LOG.warn(
-                    "the cluster has no users yet, since it is at {} {}: raise it to {} (kafka-features upgrade --feature {}={})",
+                    "the cluster has no users yet, because it is at {} {}: raise it to {} (kafka-features"
+                            + " upgrade --feature {}={})",
                     RulesLevels.FEATURE,
                     level(image),
                     LEVEL,

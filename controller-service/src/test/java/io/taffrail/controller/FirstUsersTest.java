@@ -85,6 +85,6 @@ class FirstUsersTest {
         Files.writeString(file, ALICE + "bob secret\n");
 
         assertThatThrownBy(() -> new FirstUsers(log, loop, file))
-                .hasMessageContaining("line 2: write USER MECHANISM ITERATIONS");
+                .hasMessageContaining("line 2: expected USER MECHANISM ITERATIONS");
     }
 }

@@ -84,7 +84,7 @@ final class NodesOfTests {
             if (StartFailure.isBug(e)) {
                 // Not before: the log must not begin with the output that answers go to.
                 LoggerFactory.getLogger(NodesOfTests.class)
-                        .error("a node for tests could not do what it was told", e);
+                        .error("a test node could not execute a command", e);
             }
             return new String[] {StartFailure.reason(e)};
         }

@@ -34,7 +34,7 @@ public final class Standalone implements AutoCloseable {
         this.places = UpPlaces.conclude(context.getEnvironment());
         BrokerNode started = context.getBean(BrokerLifecycle.class).node();
         if (started == null) {
-            throw new IllegalStateException("the broker has stopped already");
+            throw new IllegalStateException("the broker has already stopped");
         }
         this.broker = started;
     }

@@ -25,7 +25,8 @@ final class UpChecks {
      * @throws IllegalArgumentException with the cause and the setting to change
      */
     static void require(UpPlaces places, UpCommand command) {
-        String otherFolder = "choose another folder with " + command.placeOf("--data", "log.dirs");
+        String otherFolder =
+                "choose another directory with " + command.placeOf("--data", "log.dirs");
         // First, since a node that is started twice has its ports taken too.
         for (Path data : places.data()) {
             UpData.require(data, otherFolder);
@@ -55,7 +56,7 @@ final class UpChecks {
         if (ports.getFirst().number() == ports.getLast().number()
                 && ports.getFirst().number() > 0) {
             throw new IllegalArgumentException(
-                    "port %d is for Kafka clients and for HTTP: choose another for one, with %s or %s"
+                    "port %d is set for both Kafka clients and HTTP: change one with %s or %s"
                             .formatted(
                                     ports.getFirst().number(),
                                     ports.getFirst().option(),
@@ -69,12 +70,13 @@ final class UpChecks {
         }
         if (taken.size() == 1) {
             throw new IllegalArgumentException(
-                    "port %d is taken: stop what listens there, or choose another with %s"
+                    "port %d is in use: stop the process that uses it, or choose another with %s"
                             .formatted(taken.getFirst().number(), taken.getFirst().option()));
         }
         if (!taken.isEmpty()) {
             throw new IllegalArgumentException(
-                    "ports %s are taken, perhaps by another taffrail: stop what listens there, or choose others with %s"
+                    ("ports %s are in use, perhaps by another taffrail: stop the process that uses them, or"
+                                    + " choose others with %s")
                             .formatted(
                                     joined(taken, port -> "" + port.number()),
                                     joined(taken, Port::option)));
@@ -91,8 +93,7 @@ final class UpChecks {
     private static boolean isFree(Port port) {
         var address = new InetSocketAddress(port.host(), port.number());
         if (address.isUnresolved()) {
-            throw new IllegalArgumentException(
-                    "--host " + port.host() + " is not an address that this machine knows");
+            throw new IllegalArgumentException("--host " + port.host() + " cannot be resolved");
         }
         try (var socket = new ServerSocket()) {
             // As the servers do: a port that another node has just closed counts as free.
@@ -106,7 +107,7 @@ final class UpChecks {
             }
             throw new IllegalArgumentException(
                     message.contains("assign")
-                            ? "--host %s is not an address of this machine: use one of its own, or 0.0.0.0 for all"
+                            ? "--host %s is not an address of this machine: use a local address, or 0.0.0.0 for all interfaces"
                                     .formatted(port.host())
                             : "cannot listen on %s at port %d (%s): choose another with %s"
                                     .formatted(port.host(), port.number(), message, port.option()));

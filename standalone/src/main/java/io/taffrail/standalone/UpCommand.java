@@ -33,15 +33,15 @@ record UpCommand(List<Given> settings, @Nullable Path file) {
             """
             usage: taffrail up [--config FILE] [--data DIR] [--http-port N] [--kafka-port N] [--host ADDRESS] [--advertise HOST[:PORT]] [--set NAME=VALUE]…
 
-              --config FILE      settings in a file, with the names of Kafka's server.properties
-              --data DIR         where everything is kept (default: ./data)
-              --http-port N      REST, WebSocket, dashboard and metrics (default: 8080)
-              --kafka-port N     Kafka clients (default: 9092)
-              --host ADDRESS     the address to listen on (default: 127.0.0.1, so that only this machine can connect)
+              --config FILE      read settings from a file in Kafka's server.properties format
+              --data DIR         the data directory (default: ./data)
+              --http-port N      the port for REST, WebSocket, the dashboard and metrics (default: 8080)
+              --kafka-port N     the port for Kafka clients (default: 9092)
+              --host ADDRESS     the address to listen on (default: 127.0.0.1, local connections only)
               --advertise HOST[:PORT]
-                                 where clients find this node, if they are elsewhere (default: where it listens)
-              --set NAME=VALUE   one setting as it would stand in the file, such as num.partitions=6
-              --help             this text
+                                 the address advertised to clients (default: the listening address)
+              --set NAME=VALUE   set one setting, such as num.partitions=6
+              --help             show this help
 
             docs/SETTINGS.md lists all settings.
             """;
@@ -61,10 +61,10 @@ record UpCommand(List<Given> settings, @Nullable Path file) {
             boolean isConfig = option.equals(ConfigOption.NAME);
             List<String> names = SETTINGS.getOrDefault(option, List.of());
             if (names.isEmpty() && !isConfig && !option.equals(SET)) {
-                throw new IllegalArgumentException(option + " is not an option of up");
+                throw new IllegalArgumentException("unknown option " + option + " for up");
             }
             if (!isJoined && !words.hasNext()) {
-                throw new IllegalArgumentException(option + " needs a value");
+                throw new IllegalArgumentException(option + " requires a value");
             }
             String value = isJoined ? word.substring(equals + 1) : words.next();
             if (isConfig) {
@@ -93,7 +93,7 @@ record UpCommand(List<Given> settings, @Nullable Path file) {
     private static Given setting(String text) {
         int equals = text.indexOf('=');
         if (equals <= 0) {
-            throw new IllegalArgumentException(SET + " " + text + ": write NAME=VALUE");
+            throw new IllegalArgumentException(SET + " " + text + ": use NAME=VALUE");
         }
         return new Given(
                 text.substring(0, equals).strip(), text.substring(equals + 1).strip(), SET);

@@ -36,13 +36,13 @@ final class UpData {
         try {
             if (isInUse(folder.resolve(BROKER).resolve(LOCK))) {
                 throw new IllegalArgumentException(
-                        "another node is running with the data in %s: stop that one, or %s"
+                        "another node is using the data in %s: stop that node, or %s"
                                 .formatted(folder, remedy));
             }
             boolean isOurs = Files.isDirectory(folder.resolve(BROKER));
             if (!isOurs && isOfKafka(folder.resolve(OF_KAFKA))) {
                 throw new IllegalArgumentException(
-                        "%s has the logs of a Kafka broker in it, which only that broker can read: %s"
+                        "%s contains the logs of a Kafka broker, which only that broker can read: %s"
                                 .formatted(folder, remedy));
             }
         } catch (IOException e) {

@@ -54,8 +54,8 @@ class UpCommandTest {
             value = {
                 "--http-port=70000|--http-port 70000: '70000' is not a port: use 0 to 65535",
                 "--advertise=example.org:x|--advertise example.org:x: 'x' is not a port: use 0 to 65535",
-                "--colour=red|--colour is not an option of up",
-                "--data|--data needs a value",
+                "unknown option --colour=red|--colour for up",
+                "--data|--data requires a value",
                 "--set=nothing|--set nothing: write NAME=VALUE"
             })
     void whatIsWrongIsNamed(String word, String message) {

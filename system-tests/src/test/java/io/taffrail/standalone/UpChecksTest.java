@@ -38,8 +38,8 @@ class UpChecksTest {
         Files.createFile(ofKafka.resolve("meta.properties"));
         assertThatThrownBy(() -> require(ofKafka, 0, 0))
                 .hasMessage(
-                        "%s has the logs of a Kafka broker in it, which only that broker can read:"
-                                + " choose another folder with --data",
+                        "%s contains the logs of a Kafka broker, which only that broker can read: choose another"
+                                + " directory with --data",
                         ofKafka);
     }
 
@@ -63,8 +63,7 @@ class UpChecksTest {
             held.lock();
             assertThatThrownBy(() -> require(directory, port.getLocalPort(), 0))
                     .hasMessage(
-                            "another node is running with the data in %s: stop that one, or choose"
-                                    + " another folder with --data",
+                            "another node is using the data in %s: stop that node, or choose another directory with --data",
                             directory);
         }
     }
@@ -77,11 +76,10 @@ class UpChecksTest {
             int kafka = second.getLocalPort();
             assertThatThrownBy(() -> require(directory, http, 0))
                     .hasMessage(
-                            "port %d is taken: stop what listens there, or choose another with"
-                                    + " --http-port",
+                            "port %d is in use: stop the process that uses it, or choose another with --http-port",
                             http);
             assertThatThrownBy(() -> require(directory, http, kafka))
-                    .hasMessageStartingWith("ports %d and %d are taken", kafka, http)
+                    .hasMessageStartingWith("ports %d and %d are in use", kafka, http)
                     .hasMessageEndingWith("with --kafka-port and --http-port");
         }
     }
@@ -95,14 +93,15 @@ class UpChecksTest {
             Path data = disk.path().resolve("data");
             assertThatThrownBy(() -> require(data, 0, 0))
                     .hasMessageStartingWith("the disk of %s/controller is full", data)
-                    .hasMessageEndingWith("free some space, or choose another folder with --data");
+                    .hasMessageEndingWith(
+                            "free some space, or choose another directory with --data");
         }
     }
 
     @Test
     void onePortIsNotForBoth() {
         assertThatThrownBy(() -> require(directory, 9092, 9092))
-                .hasMessageStartingWith("port 9092 is for Kafka clients and for HTTP");
+                .hasMessageStartingWith("port 9092 is set for both Kafka clients and HTTP");
     }
 
     private static ServerSocket taken() throws IOException {

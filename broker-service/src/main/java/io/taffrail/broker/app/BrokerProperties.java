@@ -10,24 +10,25 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The properties of a broker, under {@code taffrail.broker}. docs/SETTINGS.md shows these comments.
  *
- * @param nodeId who it is: 0 to 999, different for each broker
- * @param host the address to listen on; with loopback no other machine can connect
- * @param port the Kafka port; 0 takes a free one
- * @param advertisedHost where clients are told to find it; by default the address it listens on
- * @param advertisedPort where clients are told to find it; 0 for the port that it listens on
- * @param furtherListeners beside the one above, each {@code NAME://host:port}: for clients that
- *     know the broker by another name, since clients of one are told the addresses that all nodes
- *     advertise for it; every broker and gateway needs the same names
- * @param furtherAdvertised where those are found by clients, in the same form; by default where
- *     they listen
- * @param rack where it stands, for spreading replicas
- * @param logDirectories where logs are kept, one for each disk
- * @param controllers every controller, as host:port
- * @param loops threads that write to logs; 0 for one for each two processors, and at most 4
- * @param maintenanceMs how often late syncs and checkpoints run, in milliseconds
+ * @param nodeId the broker id, 0 to 999; unique for each broker
+ * @param host the address to listen on; on loopback, other machines cannot connect
+ * @param port the Kafka port; 0 picks a free port
+ * @param advertisedHost the host name advertised to clients; defaults to the listening address
+ * @param advertisedPort the port advertised to clients; 0 for the listening port
+ * @param furtherListeners additional listeners, each {@code NAME://host:port}, for clients that
+ *     reach the broker by another name. Clients receive the addresses that all nodes advertise for
+ *     the listener they use, so every broker and gateway needs the same listener names
+ * @param furtherAdvertised the advertised addresses of the additional listeners, in the same form;
+ *     defaults to their listening addresses
+ * @param rack the broker's rack, used to spread replicas
+ * @param logDirectories the log directories, one per disk
+ * @param controllers all controllers, as host:port
+ * @param loops the number of threads that write to logs; 0 for one per two CPUs, up to 4
+ * @param maintenanceMs how often deferred syncs and checkpoints run, in milliseconds
  * @param acceptLoss tokens from start-up errors about a missing disk, an older copy or older
- *     metadata. Each overrides that one error, at the cost of the data that it names (RECOVERY.md)
- * @param kafka Kafka's own broker settings, such as {@code num.partitions}
+ *     metadata. Each token overrides that one error and accepts the data loss that it describes
+ *     (RECOVERY.md)
+ * @param kafka Kafka broker settings, such as {@code num.partitions}
  */
 @ConfigurationProperties("taffrail.broker")
 public record BrokerProperties(

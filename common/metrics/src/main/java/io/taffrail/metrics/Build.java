@@ -15,7 +15,7 @@ public final class Build {
      */
     public static void register(MeterRegistry registry, String service, int nodeId) {
         Gauge.builder("taffrail.build.info", () -> 1)
-                .description("Always 1; its labels say which build runs, and as what")
+                .description("Always 1; the labels identify the build and the role")
                 .tag("version", Release.VERSION)
                 .tag("service", service)
                 .tag("node", Integer.toString(nodeId))

@@ -27,7 +27,7 @@ public final class FrameworkNames implements MeterFilter {
                     "http.server.requests",
                     "HTTP requests for administration, metrics and the controller's views",
                     "http.server.requests.active",
-                    "HTTP requests that are being answered");
+                    "HTTP requests in progress");
 
     @Override
     public MeterFilterReply accept(Meter.Id id) {

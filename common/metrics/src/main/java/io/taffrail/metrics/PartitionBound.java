@@ -44,14 +44,13 @@ public final class PartitionBound {
         boolean isCut = detail != Detail.PARTITIONS;
         if (isCut && !hasWarned) {
             LOG.warn(
-                    "the {} has {} partitions of {} topics, more than"
-                            + " taffrail.metrics.partitions-max {}: its metrics are {}; raise it for"
-                            + " more",
+                    "the {} has {} partitions of {} topics, more than taffrail.metrics.partitions-max {}: its"
+                            + " metrics are {}; increase the limit for more detail",
                     whose,
                     partitions,
                     topics,
                     partitionsMax,
-                    detail == Detail.TOPICS ? "by topic" : "sums only");
+                    detail == Detail.TOPICS ? "aggregated by topic" : "totals only");
         }
         hasWarned = isCut;
         return detail;

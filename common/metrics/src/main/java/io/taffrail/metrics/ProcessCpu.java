@@ -16,7 +16,7 @@ public final class ProcessCpu implements MeterBinder {
         if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
             FunctionCounter.builder(
                             "process.cpu.seconds", system, s -> s.getProcessCpuTime() / NS_PER_S)
-                    .description("Time that the process spent on processors")
+                    .description("CPU time used by the process")
                     .register(registry);
         }
     }

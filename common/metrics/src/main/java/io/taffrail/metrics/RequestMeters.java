@@ -45,26 +45,26 @@ public final class RequestMeters implements RequestObserver {
         this.refused =
                 Counter.builder("taffrail.connections.refused")
                         .description(
-                                "Connections of Kafka clients closed for what they sent, or as too many")
+                                "Kafka client connections closed for invalid input or because of the connection limit")
                         .tag("service", service)
                         .register(registry);
         this.refusedSignIns =
                 Counter.builder("taffrail.sign.ins.refused")
                         .description(
-                                "Kafka clients with a wrong password, or without the encryption that their listener asks for")
+                                "Kafka clients that failed authentication or did not use the required encryption")
                         .tag("service", service)
                         .register(registry);
         this.denied =
                 Counter.builder("taffrail.requests.denied")
-                        .description("Requests for more than the client's rights, in part or whole")
+                        .description("Requests denied in whole or in part for lack of permission")
                         .tag("service", service)
                         .register(registry);
         Gauge.builder("taffrail.connections", connections, AtomicInteger::get)
-                .description("Open connections of Kafka clients")
+                .description("Open Kafka client connections")
                 .tag("service", service)
                 .register(registry);
         Gauge.builder("taffrail.connections.max", ServerConfig::roomForConnections)
-                .description("Connections of Kafka clients that there is room for")
+                .description("Maximum number of Kafka client connections")
                 .tag("service", service)
                 .register(registry);
     }
@@ -90,7 +90,7 @@ public final class RequestMeters implements RequestObserver {
 
     private Timer timer(Api api) {
         return Timer.builder("taffrail.request")
-                .description("Time from a request's last byte to its answer, waiting included")
+                .description("Time from a request's last byte to its response, including waiting")
                 .tag("service", service)
                 .tag("api", api.name())
                 .serviceLevelObjectives(Buckets.REQUESTS)

@@ -39,11 +39,9 @@ class PartitionBoundTest {
         assertThat(lines.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .containsExactly(
-                        "the broker has 11 partitions of 1 topics, more than"
-                                + " taffrail.metrics.partitions-max 10: its metrics are by topic;"
-                                + " raise it for more",
-                        "the broker has 20 partitions of 20 topics, more than"
-                                + " taffrail.metrics.partitions-max 10: its metrics are sums only;"
-                                + " raise it for more");
+                        "the broker has 11 partitions of 1 topics, more than taffrail.metrics.partitions-max 10: its"
+                                + " metrics are aggregated by topic; increase the limit for more detail",
+                        "the broker has 20 partitions of 20 topics, more than taffrail.metrics.partitions-max 10:"
+                                + " its metrics are totals only; increase the limit for more detail");
     }
 }

@@ -16,8 +16,8 @@ final class OpenHttp implements ApplicationListener<ApplicationReadyEvent> {
     private static final String ANY = "0.0.0.0";
 
     private static final String ALLOWS =
-            "use all that is served there: of a gateway every record and setting of the cluster,"
-                    + " of other nodes their metrics and what they know of the cluster";
+            "access everything served there: all records and settings of the cluster on a gateway,"
+                    + " metrics and cluster metadata on other nodes";
 
     @Override
     public void onApplicationEvent(ApplicationReadyEvent event) {

@@ -86,7 +86,7 @@ final class PortGuard extends HttpFilter implements GuardedHttp {
                     request,
                     response,
                     HttpStatus.UNAUTHORIZED,
-                    "this node serves its users only: send a user and a password (Basic), or an API key (X-API-Key)");
+                    "authentication is required: send a user name and password (Basic) or an API key (X-API-Key)");
             return;
         }
         Operation needed =
@@ -99,7 +99,7 @@ final class PortGuard extends HttpFilter implements GuardedHttp {
                     request,
                     response,
                     HttpStatus.FORBIDDEN,
-                    "%s may not %s the cluster: an ACL that allows it is needed"
+                    "%s is not authorized to %s the cluster: add an ACL that allows it"
                             .formatted(caller.principal(), needed));
         }
     }

@@ -6,8 +6,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The properties of metrics, under {@code taffrail.metrics}.
  *
- * @param partitionsMax so many partitions of a node have series of their own; of more, series are
- *     by topic, and of more topics than that there are sums only; 2000 make about 2 MB a scrape
+ * @param partitionsMax the maximum number of partitions on a node that get their own series. Above
+ *     it, series are aggregated by topic, and with more topics than that only totals remain; 2000
+ *     partitions produce about 2 MB per scrape
  */
 @ConfigurationProperties("taffrail.metrics")
 public record ScrapeProperties(@DefaultValue("2000") int partitionsMax) {
@@ -17,7 +18,7 @@ public record ScrapeProperties(@DefaultValue("2000") int partitionsMax) {
             throw new IllegalArgumentException(
                     "taffrail.metrics.partitions-max "
                             + partitionsMax
-                            + " is negative: 0 gives sums only");
+                            + " is negative: use 0 for totals only");
         }
     }
 }

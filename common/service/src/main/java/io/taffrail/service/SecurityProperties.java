@@ -9,10 +9,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * How nodes know each other, under {@code taffrail.security}. What their listeners ask of clients
  * has Kafka's names.
  *
- * @param nodeSecretFile a file with a random text of 16 characters or more, the same on all nodes,
- *     by which they prove to each other that they are nodes; a process with all services needs none
- * @param transition whether this node still takes clients and nodes that do not encrypt and sign in
- *     as its listeners ask; for the time in which a cluster changes over
+ * @param nodeSecretFile a file with a random secret of at least 16 characters, identical on all
+ *     nodes, with which nodes authenticate to each other; not needed when one process runs all
+ *     services
+ * @param transition whether this node still accepts clients and nodes that do not use the
+ *     encryption and authentication its listeners require; for use while securing a running cluster
  */
 @ConfigurationProperties("taffrail.security")
 public record SecurityProperties(

@@ -97,13 +97,14 @@ class PortGuardTest {
         MockHttpServletResponse stranger = get(guard, METRICS);
         assertThat(stranger.getStatus()).isEqualTo(401);
         assertThat(stranger.getHeader("WWW-Authenticate")).startsWith("Basic");
-        assertThat(stranger.getContentAsString()).contains("send a user and a password");
+        assertThat(stranger.getContentAsString()).contains("send a user name and password");
         assertThat(get(guard, METRICS, "Authorization", basic("prometheus", "guess")).getStatus())
                 .isEqualTo(401);
         MockHttpServletResponse eve =
                 get(guard, METRICS, "Authorization", basic("eve", "eve-secret"));
         assertThat(eve.getStatus()).isEqualTo(403);
-        assertThat(eve.getContentAsString()).contains("User:eve may not DESCRIBE the cluster");
+        assertThat(eve.getContentAsString())
+                .contains("User:eve is not authorized to DESCRIBE the cluster");
 
         String right = basic("prometheus", "prometheus-secret");
         assertThat(get(guard, METRICS, "Authorization", right).getStatus()).isEqualTo(200);

@@ -9,6 +9,7 @@ class ScrapePropertiesTest {
     @Test
     void aNegativeLimitIsRejectedWithTheRemedy() {
         assertThatThrownBy(() -> new ScrapeProperties(-1))
-                .hasMessage("taffrail.metrics.partitions-max -1 is negative: 0 gives sums only");
+                .hasMessage(
+                        "taffrail.metrics.partitions-max -1 is negative: use 0 for totals only");
     }
 }

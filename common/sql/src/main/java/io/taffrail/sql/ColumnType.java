@@ -11,7 +11,7 @@ enum ColumnType {
     /** Only nulls were seen. */
     UNKNOWN(DuckDBColumnType.VARCHAR, "text"),
     BOOLEAN(DuckDBColumnType.BOOLEAN, "booleans"),
-    WHOLE(DuckDBColumnType.BIGINT, "whole numbers"),
+    WHOLE(DuckDBColumnType.BIGINT, "integers"),
     FRACTION(DuckDBColumnType.DOUBLE, "numbers"),
     TIME(DuckDBColumnType.TIMESTAMP_WITH_TIME_ZONE, "times"),
     DATE(DuckDBColumnType.DATE, "dates"),

@@ -27,14 +27,14 @@ final class Misfits {
         List<String> notes = new ArrayList<>();
         if (withoutMembers.sum() > 0) {
             notes.add(
-                    "%s: %,d values are no JSON objects, and their members are null"
+                    "%s: %,d values are not JSON objects, so their fields are null"
                             .formatted(topic, withoutMembers.sum()));
         }
         values.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey((a, b) -> a.name().compareTo(b.name())))
                 .forEach(each ->
                         notes.add(
-                                "%s: %,d values of %s are no %s, and are null: value->>'$.%s' has them"
+                                "%s: %,d values of %s are not %s and are shown as null: read them with value->>'$.%s'"
                                         .formatted(
                                                 topic,
                                                 each.getValue().sum(),

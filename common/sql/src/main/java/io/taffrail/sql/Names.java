@@ -26,14 +26,14 @@ final class Names {
     /** What may be wrong with the names in a statement that was not understood, or nothing. */
     static String hint(String statement, String message, Set<String> topics) {
         if (message.contains("syntax error") && OFFSET.matcher(statement).find()) {
-            return "\nWrite the column as \"offset\", in quotes: it is a word of SQL";
+            return "\nQuote the column as \"offset\": it is a reserved word in SQL";
         }
         return topics.stream()
                 .filter(topic -> !topic.matches("\\w+"))
                 .filter(topic ->
                         statement.contains(topic) && !statement.contains('"' + topic + '"'))
                 .findFirst()
-                .map(topic -> "\nWrite the topic as \"" + topic + "\", in quotes")
+                .map(topic -> "\nQuote the topic as \"" + topic + "\"")
                 .orElse("");
     }
 }

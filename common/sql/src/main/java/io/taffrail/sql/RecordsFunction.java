@@ -18,7 +18,7 @@ final class RecordsFunction implements DuckDBTableFunction<TopicTable, TableScan
 
     static final String NAME = "taffrail_records";
 
-    static final String STOPPED = "the statement was stopped";
+    static final String STOPPED = "the statement was cancelled";
 
     private final int threads;
     private final List<TopicTable> tables = new CopyOnWriteArrayList<>();

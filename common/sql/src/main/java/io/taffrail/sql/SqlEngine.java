@@ -179,7 +179,8 @@ public final class SqlEngine implements AutoCloseable {
         for (String other : tree.findValuesAsString("table_name")) {
             if (other.equalsIgnoreCase(table) && !other.equals(table)) {
                 throw new SqlFailure(
-                        "%s and %s are one table to SQL: write the name the same each time, or ask about one topic at a time"
+                        ("%s and %s are the same table name in SQL: spell the name consistently, or query one topic"
+                                        + " at a time")
                                 .formatted(table, other));
             }
         }
@@ -190,7 +191,7 @@ public final class SqlEngine implements AutoCloseable {
         if (topic.isEmpty()) {
             topics.onUnknown(name);
             throw new SqlFailure(
-                    "there is no topic " + name + similar(name) + "; SHOW TABLES lists them");
+                    "there is no topic " + name + similar(name) + "; SHOW TABLES lists the topics");
         }
         TopicTable table = TopicTable.of(topic.get(), topics.open(topic.get(), sinceMs));
         execute(

@@ -41,19 +41,19 @@ record StatementParser(Connection engine) {
         }
         if (isOther(tree) || WRITING.matcher(tree.toString()).find()) {
             throw new SqlFailure(
-                    "only statements that read are answered: SELECT, WITH, FROM, DESCRIBE,"
-                            + " SUMMARIZE, SHOW TABLES and EXPLAIN");
+                    "only read-only statements are supported: SELECT, WITH, FROM, DESCRIBE, SUMMARIZE, SHOW"
+                            + " TABLES and EXPLAIN");
         }
         if (tree.path("error").asBoolean(false)) {
             throw new SQLException(
-                    tree.path("error_message").asString("the statement is not understood"));
+                    tree.path("error_message").asString("the statement cannot be parsed"));
         }
         int statements = tree.path("statements").size();
         if (statements != 1) {
             throw new SqlFailure(
                     statements == 0
-                            ? "there is no statement: write one, such as SELECT * FROM orders LIMIT 5"
-                            : "there are " + statements + " statements: give one at a time");
+                            ? "the statement is empty: enter one, such as SELECT * FROM orders LIMIT 5"
+                            : "found " + statements + " statements: run one at a time");
         }
         return tree;
     }
@@ -70,7 +70,7 @@ record StatementParser(Connection engine) {
             return JsonMapper.shared().readTree(tree);
         } catch (JacksonException e) {
             throw new SqlFailure(
-                    "the statement is nested too deeply: write a part of it before, in WITH", e);
+                    "the statement is nested too deeply: move part of it into a WITH clause", e);
         }
     }
 

@@ -105,9 +105,8 @@ class SqlColumnsTest {
             engine.run("SELECT count(n), count(*) FROM mixed", EngineOfTests.into(rows));
             assertThat(engine.notes())
                     .containsExactly(
-                            "mixed: 1 values are no JSON objects, and their members are null",
-                            "mixed: 3 values of n are no whole numbers, and are null:"
-                                    + " value->>'$.n' has them");
+                            "mixed: 1 values are not JSON objects, so their fields are null",
+                            "mixed: 3 values of n are not integers and are shown as null: read them with value->>'$.n'");
         }
         assertThat(rows).containsExactly(List.of(1_000L, 1_004L));
     }

@@ -16,14 +16,14 @@ class SqlNamesTest {
         assertThat(rows("SELECT page FROM \"page-views.v1\"")).containsExactly(List.of("/"));
         assertThatThrownBy(() -> rows("SELECT page FROM page-views.v1"))
                 .isInstanceOf(SqlFailure.class)
-                .hasMessageContaining("Write the topic as \"page-views.v1\", in quotes");
+                .hasMessageContaining("Quote the topic as \"page-views.v1\"");
     }
 
     @Test
     void aWordOfSqlNeedsQuotesToo() {
         assertThatThrownBy(() -> rows("SELECT offset FROM orders"))
                 .isInstanceOf(SqlFailure.class)
-                .hasMessageContaining("Write the column as \"offset\", in quotes");
+                .hasMessageContaining("Quote the column as \"offset\"");
     }
 
     @Test
@@ -39,7 +39,7 @@ class SqlNamesTest {
         assertThatThrownBy(() -> rows("SELECT * FROM ordres"))
                 .isInstanceOf(SqlFailure.class)
                 .hasMessage(
-                        "there is no topic ordres: did you mean orders; SHOW TABLES lists them");
+                        "there is no topic ordres: did you mean orders; SHOW TABLES lists the topics");
         assertThat(rows("SHOW TABLES"))
                 .containsExactly(
                         List.of("empty"),
@@ -55,7 +55,7 @@ class SqlNamesTest {
         assertThat(rows("SELECT id FROM sales")).containsExactly(List.of(2L));
         assertThatThrownBy(() -> rows("SELECT a.id, b.id FROM Sales a, sales b"))
                 .isInstanceOf(SqlFailure.class)
-                .hasMessageContaining("are one table to SQL");
+                .hasMessageContaining("are the same table name in SQL");
     }
 
     private List<List<Object>> rows(String statement) {

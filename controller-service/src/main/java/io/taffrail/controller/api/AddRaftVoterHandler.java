@@ -37,7 +37,7 @@ final class AddRaftVoterHandler implements ApiHandler {
                     exchange,
                     Verdict.of(
                             Rejection.INVALID_REQUEST,
-                            "controller %d has no listener: name where it listens for the other controllers"
+                            "controller %d has no listener: specify the address on which it listens for other controllers"
                                     .formatted(request.voterId())));
             return;
         }

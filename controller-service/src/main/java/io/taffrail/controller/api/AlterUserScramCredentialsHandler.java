@@ -63,7 +63,7 @@ final class AlterUserScramCredentialsHandler implements ApiHandler {
                         CompletableFuture.completedFuture(
                                 Refused.because(
                                         Rejection.UNACCEPTABLE_CREDENTIAL,
-                                        "the password of %s cannot be read",
+                                        "the credential of %s is malformed",
                                         upsertion.name())));
             }
         }

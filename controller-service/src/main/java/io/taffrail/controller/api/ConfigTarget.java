@@ -63,10 +63,10 @@ record ConfigTarget(byte type, String name) {
                             validateOnly);
             case CLIENT_METRICS ->
                     refused(
-                            "clients cannot send their metrics here, so there is nothing to subscribe to: read the metrics of nodes at /metrics");
+                            "client metrics subscriptions are not supported: read node metrics at /metrics");
             default ->
                     refused(
-                            "resources of type %d have no settings here: the types are %d (topic), %d (broker) and %d (group)"
+                            "resource type %d has no configuration: use %d (topic), %d (broker) or %d (group)"
                                     .formatted(type, TOPIC, BROKER, GROUP));
         };
     }
@@ -81,7 +81,7 @@ record ConfigTarget(byte type, String name) {
         Set<String> keys = new HashSet<>();
         for (ConfigEdit edit : edits) {
             if (!keys.add(edit.key())) {
-                return refused("%s is named more than once".formatted(edit.key()));
+                return refused("%s is listed more than once".formatted(edit.key()));
             }
         }
         return proposer.ask(

@@ -56,7 +56,8 @@ final class CreatePartitionsHandler implements ApiHandler {
             return CompletableFuture.completedFuture(
                     Refused.because(
                             Rejection.INVALID_REPLICA_ASSIGNMENT,
-                            "the assignment of topic %s is empty: name the brokers of each new partition, or give none",
+                            "the assignment of topic %s is empty: list the brokers of each new partition, or omit the"
+                                    + " assignment",
                             topic.name()));
         }
         List<List<Integer>> assignment =

@@ -69,7 +69,7 @@ final class CreateTopicsHandler implements ApiHandler {
                     topic.name(),
                     name ->
                             repeated.contains(name)
-                                    ? refused("topic %s is named more than once", name)
+                                    ? refused("topic %s is listed more than once", name)
                                     : create(topic, request, asking));
         }
         Proposer.whenAll(
@@ -93,7 +93,8 @@ final class CreateTopicsHandler implements ApiHandler {
         boolean isAssigned = !topic.assignments().isEmpty();
         if (isAssigned && (topic.numPartitions() != -1 || topic.replicationFactor() != -1)) {
             return refused(
-                    "topic %s has an assignment, and a number of partitions or replicas: give one or the other",
+                    "topic %s has both a replica assignment and a partition count or replication factor: specify"
+                            + " only one",
                     topic.name());
         }
         var configs = new TreeMap<String, String>();
@@ -101,7 +102,7 @@ final class CreateTopicsHandler implements ApiHandler {
             if (config.value() == null) {
                 return refused(
                         Rejection.INVALID_CONFIG,
-                        "%s has no value: give one, or leave it out",
+                        "%s has no value: specify one, or omit the setting",
                         config.name());
             }
             configs.put(config.name(), TopicConfigs.all().canonical(config.name(), config.value()));
@@ -112,7 +113,7 @@ final class CreateTopicsHandler implements ApiHandler {
         if (isAssigned && assignment.isEmpty()) {
             return refused(
                     Rejection.INVALID_REPLICA_ASSIGNMENT,
-                    "the assignment of topic %s must name the partitions from 0 on, without gaps",
+                    "the assignment of topic %s must list consecutive partitions starting at 0",
                     topic.name());
         }
         var command =

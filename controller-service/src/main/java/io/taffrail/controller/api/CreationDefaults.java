@@ -120,7 +120,7 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
                         && refused.rejected().reason() == Rejection.INVALID_REPLICATION_FACTOR
                 ? Refused.because(
                         Rejection.INVALID_REPLICATION_FACTOR,
-                        "%s; it follows from %s and %s",
+                        "%s; the default comes from %s and %s",
                         refused.rejected().message(),
                         BrokerConfigs.DEFAULT_REPLICATION_FACTOR,
                         TopicConfigs.MIN_INSYNC_REPLICAS)

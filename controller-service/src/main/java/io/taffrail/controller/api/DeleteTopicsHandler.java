@@ -91,7 +91,7 @@ final class DeleteTopicsHandler implements ApiHandler {
             return refused(
                     new Target(state.name(), askedId),
                     Rejection.INVALID_REQUEST,
-                    "a topic to delete needs a name or an id, and not both");
+                    "specify either the name or the id of the topic to delete, not both");
         }
         TopicImage topic = askedId == null ? image.topic(state.name()) : image.topic(askedId);
         if (topic == null && proposer.isLeader()) {
@@ -104,7 +104,7 @@ final class DeleteTopicsHandler implements ApiHandler {
             return refused(
                     new Target(state.name(), askedId),
                     Rejection.NOT_CONTROLLER,
-                    "this controller does not lead: ask the one that does");
+                    "this is not the active controller: send the request to the active controller");
         }
         var target = new Target(topic.name(), topic.id());
         boolean mayDelete =
@@ -118,7 +118,7 @@ final class DeleteTopicsHandler implements ApiHandler {
         }
         if (!deleted.add(topic.id())) {
             return refused(
-                    target, Rejection.INVALID_REQUEST, topic.name() + " is named more than once");
+                    target, Rejection.INVALID_REQUEST, topic.name() + " is listed more than once");
         }
         return new Asked(target, asking.ask(new DeleteTopic(topic.id()), timeoutMs, false));
     }

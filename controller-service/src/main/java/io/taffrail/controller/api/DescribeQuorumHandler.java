@@ -51,7 +51,7 @@ final class DescribeQuorumHandler implements ApiHandler {
             Verdict verdict =
                     Verdict.of(
                             Rejection.NOT_CONTROLLER,
-                            "this controller does not lead, and knows of itself alone: ask the one that does");
+                            "this is not the active controller and cannot describe the quorum: query the active controller");
             exchange.respond(
                     new DescribeQuorumResponseData()
                             .setErrorCode(verdict.code())
@@ -87,7 +87,7 @@ final class DescribeQuorumHandler implements ApiHandler {
             Verdict verdict =
                     Verdict.of(
                             Rejection.UNKNOWN_TOPIC_OR_PARTITION,
-                            "partition %s-%d is not decided on by the controllers: ask for %s-0"
+                            "partition %s-%d is not the metadata partition: request %s-0"
                                     .formatted(
                                             topic, partition, Topic.CLUSTER_METADATA_TOPIC_NAME));
             return answer.setErrorCode(verdict.code()).setErrorMessage(verdict.message());

@@ -49,7 +49,7 @@ final class ElectLeadersHandler implements ApiHandler {
                     failed(
                             Verdict.of(
                                     Rejection.INVALID_REQUEST,
-                                    "election type %d is not 0 (preferred) or 1 (unclean)"
+                                    "invalid election type %d: use 0 (preferred) or 1 (unclean)"
                                             .formatted(request.electionType())),
                             partitions,
                             exchange.version()));

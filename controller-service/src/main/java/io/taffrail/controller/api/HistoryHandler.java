@@ -50,13 +50,13 @@ public final class HistoryHandler implements ApiHandler {
             exchange.respond(
                     HistoryResponse.error(
                             Errors.INVALID_REQUEST.code(),
-                            "%d lines of history were asked for: at most %d are told at once"
+                            "%d history entries were requested, but the limit is %d per request"
                                     .formatted(query.limit(), LINES_MAX)));
         } else if (turns.getQueueLength() >= WAITING_MAX) {
             exchange.respond(
                     HistoryResponse.error(
                             Errors.THROTTLING_QUOTA_EXCEEDED.code(),
-                            "more than %d questions about the history wait: try again later"
+                            "more than %d history queries are pending: retry later"
                                     .formatted(WAITING_MAX)));
         } else {
             Thread.ofVirtual().name("history").start(() -> answer(exchange, query));
@@ -72,7 +72,7 @@ public final class HistoryHandler implements ApiHandler {
             exchange.respond(
                     HistoryResponse.error(
                             Errors.UNKNOWN_SERVER_ERROR.code(),
-                            "the controller's database cannot be read; its log says why"));
+                            "the controller's database cannot be read; see the controller's log"));
         } finally {
             turns.release();
         }

@@ -57,7 +57,7 @@ final class IncrementalAlterConfigsHandler implements ApiHandler {
                         CompletableFuture.completedFuture(
                                 Refused.because(
                                         Rejection.INVALID_REQUEST,
-                                        "operation %d on %s is not in 0..%d",
+                                        "operation %d on %s is outside the range 0 to %d",
                                         number,
                                         config.name(),
                                         operations.length - 1)));

@@ -42,7 +42,7 @@ final class ListPartitionReassignmentsHandler implements ApiHandler {
             Verdict verdict =
                     Verdict.of(
                             Rejection.NOT_CONTROLLER,
-                            "this controller does not lead, and may be behind: ask the one that does");
+                            "this is not the active controller and may have stale metadata: query the active controller");
             exchange.respond(
                     new ListPartitionReassignmentsResponseData()
                             .setErrorCode(verdict.code())

@@ -75,7 +75,7 @@ final class Mutations {
                 return CompletableFuture.completedFuture(
                         Refused.because(
                                 Rejection.THROTTLING_QUOTA_EXCEEDED,
-                                "%s has used up its %s: ask again in %d ms, or raise the quota",
+                                "%s has exceeded its %s: retry in %d ms, or increase the quota",
                                 caller.principal(),
                                 QuotaKey.CONTROLLER_MUTATION_RATE.wireName(),
                                 spentMs));

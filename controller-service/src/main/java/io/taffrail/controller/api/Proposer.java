@@ -65,7 +65,8 @@ final class Proposer {
                 .completeOnTimeout(
                         Refused.because(
                                 Rejection.REQUEST_TIMED_OUT,
-                                "no decision within %d ms: a majority of controllers may be down, and it may still be done later",
+                                "the change was not committed within %d ms: a majority of controllers may be down, and it"
+                                        + " may still be applied later",
                                 waitMs),
                         waitMs,
                         TimeUnit.MILLISECONDS);
@@ -77,7 +78,7 @@ final class Proposer {
             return CompletableFuture.completedFuture(
                     Refused.because(
                             Rejection.NOT_CONTROLLER,
-                            "this controller does not lead: ask the one that does"));
+                            "this is not the active controller: send the request to the active controller"));
         }
         MetadataImage image = log.image();
         Optional<Refused> objection =

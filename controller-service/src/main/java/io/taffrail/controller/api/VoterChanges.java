@@ -30,7 +30,7 @@ final class VoterChanges {
             return CompletableFuture.completedFuture(
                     Verdict.of(
                             Rejection.INCONSISTENT_CLUSTER_ID,
-                            "this is cluster %s and not %s: ask its own controllers"
+                            "this is cluster %s, not %s: send the request to that cluster's controllers"
                                     .formatted(present, clusterId)));
         }
         long waitMs = Math.clamp(timeoutMs, WAIT_MS_MIN, WAIT_MS_MAX);
@@ -39,7 +39,8 @@ final class VoterChanges {
                 .completeOnTimeout(
                         Verdict.of(
                                 Rejection.REQUEST_TIMED_OUT,
-                                "not done within %d ms: a controller that is added must run and catch up first, and it may still be done later"
+                                ("the change did not complete within %d ms: a new controller must be running and catch up"
+                                                + " first, and it may still complete later")
                                         .formatted(waitMs)),
                         waitMs,
                         TimeUnit.MILLISECONDS);

@@ -29,7 +29,7 @@ final class ChangeCounts implements MetadataLog.Listener {
         this.log = log;
         this.controllerElections =
                 Counter.builder("taffrail.controller.elections")
-                        .description("How often this controller has become the leader")
+                        .description("Times this controller has become the leader")
                         .register(registry);
         this.elections = elections(registry, false);
         this.uncleanElections = elections(registry, true);
@@ -39,14 +39,14 @@ final class ChangeCounts implements MetadataLog.Listener {
 
     private static Counter elections(MeterRegistry registry, boolean isUnclean) {
         return Counter.builder("taffrail.partition.leader.elections")
-                .description("Leaders of partitions that this controller has elected")
+                .description("Partition leader elections by this controller")
                 .tag("unclean", Boolean.toString(isUnclean))
                 .register(registry);
     }
 
     private static Counter isrChanges(MeterRegistry registry, String kind) {
         return Counter.builder("taffrail.isr.changes")
-                .description("In-sync replicas of a partition that became fewer or more")
+                .description("ISR shrinks and expansions")
                 .tag("kind", kind)
                 .register(registry);
     }

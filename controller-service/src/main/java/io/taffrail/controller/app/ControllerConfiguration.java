@@ -160,7 +160,7 @@ public class ControllerConfiguration {
         if (broken instanceof UnreadableMetadata) {
             throw ServiceStart.end(broken);
         }
-        LOG.error("the controller stops, because its state is broken", broken);
+        LOG.error("the controller is shutting down, because its state is corrupt", broken);
         OwnProcess.endBroken();
     }
 }

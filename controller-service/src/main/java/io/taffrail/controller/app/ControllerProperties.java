@@ -15,26 +15,26 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * What can be set of a controller, under {@code taffrail.controller}.
  *
  * @param nodeId this controller's id among the peers
- * @param dataDir where the metadata log and the projection live
- * @param host the address that the Kafka-wire listener binds; loopback, because no client is asked
- *     for a password here
- * @param kafkaPort the listener's port, 0..65535; 0 takes a free one; -1 opens none, for a process
- *     whose other services share a listener
- * @param peers all controllers as {@code id@host:port}, this one too, with the ports that they use
- *     among themselves; empty for a controller that is alone, which opens no such port
- * @param electionTimeout how long a controller waits for its leader before it asks to be elected,
- *     up to half as long again by chance; at least 100 ms; 700 ms, so that another leads within 2
- *     s; shorter finds a dead leader sooner, longer forgives longer pauses
- * @param sessionTimeout how long a broker or gateway may be silent before it counts as dead; at
- *     least 100 ms; a connection that closes counts at once
- * @param snapshotEntries after how many commands a snapshot replaces the log before it; at least 1;
- *     fewer start faster, more write less
- * @param followedEventsMax how many events are kept in memory for nodes that follow; at least 1; a
- *     node further behind is sent the whole image
- * @param firstUsersFile the users that a cluster without any gets, as `taffrail secure` writes
- *     them; none by default
- * @param brokerDefaults settings of brokers that the controller uses unless they were changed at
- *     run time, such as {@code num.partitions}
+ * @param dataDir the directory for the metadata log and the projection
+ * @param host the address of the Kafka protocol listener; loopback by default, because clients are
+ *     not authenticated until security is configured
+ * @param kafkaPort the listener's port, 0 to 65535; 0 picks a free port; -1 opens none, for a
+ *     process whose services share a listener
+ * @param peers all controllers, including this one, as {@code id@host:port} with their quorum
+ *     ports; empty for a single controller, which opens no quorum port
+ * @param electionTimeout how long a controller waits for the leader before it starts an election,
+ *     plus up to 50% of random jitter; at least 100 ms. With 700 ms, a new leader is elected within
+ *     2 s; a shorter timeout detects failures sooner, a longer one tolerates longer pauses
+ * @param sessionTimeout how long to wait for a heartbeat before a broker or gateway is considered
+ *     dead; at least 100 ms; a closed connection takes effect immediately
+ * @param snapshotEntries the number of commands after which a snapshot replaces the log; at least
+ *     1; lower values start faster, higher values write less
+ * @param followedEventsMax the number of events kept in memory for nodes that follow the metadata;
+ *     at least 1; a node that is further behind receives the full image
+ * @param firstUsersFile the initial users of a cluster that has none, as written by `taffrail
+ *     secure`; not set by default
+ * @param brokerDefaults broker settings that the controller uses unless they were changed
+ *     dynamically, such as {@code num.partitions}
  */
 @ConfigurationProperties("taffrail.controller")
 public record ControllerProperties(
@@ -54,14 +54,15 @@ public record ControllerProperties(
     /**
      * The database that people query.
      *
-     * @param jdbcUrl where it is; by default an H2 file in the data directory; PostgreSQL needs its
-     *     driver on the class path
-     * @param user who writes to it
-     * @param password the password of that user
-     * @param connectionsMax queries at a time, one of them the writer's; at least 2
-     * @param queuedEventsMax events that may wait to be written; when there are more, the database
-     *     catches up from the image, and the history has a gap that it names
-     * @param historyEventsMax how many lines of history are kept; the oldest go first
+     * @param jdbcUrl the JDBC URL of the projection database; defaults to an H2 file in the data
+     *     directory; the PostgreSQL driver is included
+     * @param user the database user
+     * @param password the password of the database user
+     * @param connectionsMax the maximum number of database connections, including one for the
+     *     writer; at least 2
+     * @param queuedEventsMax the maximum number of events waiting to be written; above it, the
+     *     database catches up from the image and the history records a gap
+     * @param historyEventsMax the number of history entries to retain; the oldest are deleted first
      */
     public record Projection(
             @Nullable String jdbcUrl,
@@ -74,12 +75,12 @@ public record ControllerProperties(
         public Projection {
             if (connectionsMax < 2) {
                 throw new IllegalArgumentException(
-                        "taffrail.controller.projection.connections-max %d is below 2: raise it"
+                        "taffrail.controller.projection.connections-max %d is below 2: increase it"
                                 .formatted(connectionsMax));
             }
             if (queuedEventsMax < 1 || historyEventsMax < 1) {
                 throw new IllegalArgumentException(
-                        "taffrail.controller.projection keeps %d queued and %d past events: give both at least 1"
+                        "taffrail.controller.projection retains %d queued and %d past events: set both to at least 1"
                                 .formatted(queuedEventsMax, historyEventsMax));
             }
         }

@@ -50,9 +50,9 @@ final class ControllerScrape implements MultiCollector {
     }
 
     private static void ours(Exposition to, ClusterReading reading) {
-        to.gauge("taffrail_topics", "Topics of the cluster").is(reading.topics());
+        to.gauge("taffrail_topics", "Topics in the cluster").is(reading.topics());
         to.gauge("taffrail_partitions", "Partitions of all topics").is(reading.partitions());
-        to.gauge("taffrail_partitions_max", "Partitions that nodes have room for")
+        to.gauge("taffrail_partitions_max", "Maximum number of partitions that the nodes can hold")
                 .is(ClusterSize.of(Runtime.getRuntime().maxMemory()).partitionsMax());
         to.gauge("taffrail_offline_partitions", "Partitions without a leader")
                 .is(reading.offline());
@@ -62,13 +62,14 @@ final class ControllerScrape implements MultiCollector {
                 .is(reading.underReplicated());
         to.gauge(
                         "taffrail_under_min_isr_partitions",
-                        "Partitions with fewer in-sync replicas than min.insync.replicas, which take nothing with acks=all")
+                        "Partitions with fewer in-sync replicas than min.insync.replicas, which reject writes with"
+                                + " acks=all")
                 .is(reading.underMinIsr());
-        to.gauge("taffrail_reassigning_partitions", "Partitions that move to other replicas")
+        to.gauge("taffrail_reassigning_partitions", "Partitions being reassigned")
                 .is(reading.reassigning());
         to.gauge(
                         "taffrail_not_preferred_leaders",
-                        "Partitions that another replica leads than their first")
+                        "Partitions whose leader is not the preferred replica")
                 .is(reading.notPreferred());
     }
 
@@ -95,7 +96,7 @@ final class ControllerScrape implements MultiCollector {
         Gauge lags =
                 to.gauge(
                         "taffrail_metadata_lag_records",
-                        "Entries of the metadata log that a controller lacks, as the leader knows");
+                        "Metadata log entries that a controller is missing, as seen by the leader");
         for (QuorumStatus.Voter voter : status.voters()) {
             if (voter.lastIndex() != QuorumStatus.UNKNOWN) {
                 long lag = Math.max(0, status.appliedIndex() - voter.lastIndex());
@@ -112,31 +113,32 @@ final class ControllerScrape implements MultiCollector {
                 image.nodes().stream()
                         .filter(node -> node.role() == NodeRole.BROKER && node.fenced())
                         .count();
-        to.gauge(prefix + "activecontrollercount", "1 on the controller that leads").is(one);
+        to.gauge(prefix + "activecontrollercount", "1 on the active controller").is(one);
         to.gauge(prefix + "offlinepartitionscount", "Partitions without a leader")
                 .is(one * reading.offline());
         to.gauge(prefix + "globaltopiccount", "Topics").is(one * reading.topics());
         to.gauge(prefix + "globalpartitioncount", "Partitions").is(one * reading.partitions());
         to.gauge(
                         prefix + "preferredreplicaimbalancecount",
-                        "Partitions that another replica leads than their first")
+                        "Partitions whose leader is not the preferred replica")
                 .is(one * reading.notPreferred());
-        to.gauge(prefix + "activebrokercount", "Brokers that serve")
-                .is(one * image.brokers().size());
-        to.gauge(prefix + "fencedbrokercount", "Brokers that may not serve").is(one * fenced);
-        to.gauge(prefix + "lastappliedrecordoffset", "Last entry of the metadata log applied here")
+        to.gauge(prefix + "activebrokercount", "Active brokers").is(one * image.brokers().size());
+        to.gauge(prefix + "fencedbrokercount", "Fenced brokers").is(one * fenced);
+        to.gauge(
+                        prefix + "lastappliedrecordoffset",
+                        "Index of the last metadata log entry applied on this node")
                 .is(image.appliedIndex());
         to.counter(
                         "kafka_controller_controllerstats_uncleanleaderelections",
-                        "Elections of a leader that may lack acknowledged records")
+                        "Unclean leader elections")
                 .is(counts.uncleanElections());
-        to.counter("kafka_controller_controllerstats_leaderelections", "Elections of leaders")
+        to.counter("kafka_controller_controllerstats_leaderelections", "Leader elections")
                 .is(counts.elections());
     }
 
     /** What kafka_exporter says of replicas; brokers speak of offsets, and gateways of groups. */
     private void exporters(Exposition to, MetadataImage image, ClusterReading reading) {
-        to.gauge("kafka_brokers", "Brokers that serve").is(image.brokers().size());
+        to.gauge("kafka_brokers", "Active brokers").is(image.brokers().size());
         Detail detail =
                 bound.detail(
                         Math.toIntExact(reading.topics()), Math.toIntExact(reading.partitions()));
@@ -154,9 +156,10 @@ final class ControllerScrape implements MultiCollector {
 
     private static void partitions(Exposition to, MetadataImage image) {
         String prefix = "kafka_topic_partition_";
-        Gauge leaders = to.gauge(prefix + "leader", "Broker that leads; -1 when none does");
+        Gauge leaders = to.gauge(prefix + "leader", "Id of the leader; -1 if there is none");
         Gauge preferred =
-                to.gauge(prefix + "leader_is_preferred", "1 when the first replica leads");
+                to.gauge(
+                        prefix + "leader_is_preferred", "1 if the preferred replica is the leader");
         Gauge replicas = to.gauge(prefix + "replicas", "Replicas");
         Gauge inSync = to.gauge(prefix + "in_sync_replica", "In-sync replicas");
         Gauge lacking =

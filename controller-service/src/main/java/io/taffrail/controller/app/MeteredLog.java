@@ -34,11 +34,11 @@ final class MeteredLog implements MetadataLog {
         this.clock = clock;
         this.commits =
                 Timer.builder("taffrail.metadata.commit")
-                        .description("From a change being asked for to its decision")
+                        .description("Time from proposing a metadata change to its result")
                         .serviceLevelObjectives(BUCKETS)
                         .register(registry);
         Gauge.builder("taffrail.controller.is.leader", log, l -> l.isLeader() ? 1 : 0)
-                .description("1 on the controller that leads, 0 on the others")
+                .description("1 on the active controller, 0 on the others")
                 .register(registry);
         Gauge.builder("taffrail.metadata.applied.index", log, l -> l.image().appliedIndex())
                 .description("Index of the last metadata log entry applied by this role")

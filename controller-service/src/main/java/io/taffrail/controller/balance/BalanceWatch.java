@@ -83,7 +83,9 @@ public final class BalanceWatch implements MetadataLog.Listener {
                         log.image(),
                         configs.brokerInt(BrokerConfigs.LEADER_IMBALANCE_PER_BROKER_PERCENTAGE));
         if (!due.isEmpty()) {
-            LOG.info("leadership of {} partitions goes back to their first replicas", due.size());
+            LOG.info(
+                    "moving leadership of {} partitions back to their preferred replicas",
+                    due.size());
             log.propose(new ElectLeaders(false, due), PRINCIPAL).thenAccept(BalanceWatch::onReply);
         }
         return due.size() < LeaderBalance.ELECTIONS_MAX ? intervalMs(configs) : MORE_MS;

@@ -62,7 +62,8 @@ public final class CommandCodec {
         int version = in.u8();
         if (version != VERSION) {
             throw new UnreadableMetadata(
-                    "a command of format version %d, but this build reads version %d: start the version that wrote it, or a newer one"
+                    ("the command has format version %d, but this version reads %d: start the version that wrote"
+                                    + " it, or a newer one")
                             .formatted(version, VERSION));
         }
         var stamp = new CommandStamp(in.number(), in.fixed64(), in.text());
@@ -250,7 +251,7 @@ public final class CommandCodec {
                     case 1 -> ConfigEdit.Operation.DELETE;
                     case 2 -> ConfigEdit.Operation.APPEND;
                     case 3 -> ConfigEdit.Operation.SUBTRACT;
-                    default -> throw unknown("operation on a setting", operation);
+                    default -> throw unknown("config operation", operation);
                 },
                 in.nullableText());
     }

@@ -34,16 +34,17 @@ public final class AclRules {
         boolean isOfCluster = acl.resource().kind() == ResourceKind.CLUSTER;
         if (isOfCluster && !name.equals(ResourceKind.CLUSTER_NAME)) {
             return objection(
-                    "the cluster is called '%s' in ACLs, not '%s'",
+                    "the cluster's resource name in ACLs is '%s', not '%s'",
                     ResourceKind.CLUSTER_NAME, name);
         }
         if (name.isEmpty()) {
-            return objection("an ACL needs the name of a resource: write * for all");
+            return objection("an ACL requires a resource name: use * for all");
         }
         return HostRange.isValid(acl.host())
                 ? Optional.empty()
                 : objection(
-                        "'%s' is no address, and requests come from addresses: write one such as 10.0.0.7, a range such as 10.0.0.0/8, or * for all",
+                        "ACL host '%s' is not an IP address: use an address such as 10.0.0.7, a range such as"
+                                + " 10.0.0.0/8, or * for all",
                         acl.host());
     }
 

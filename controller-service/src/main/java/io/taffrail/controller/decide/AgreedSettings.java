@@ -75,7 +75,7 @@ final class AgreedSettings {
                 .map(setting ->
                         new Rejected(
                                 Rejection.INVALID_CONFIG,
-                                "%s can be %s only from %s %d on, and the cluster is at %d: raise it first"
+                                "%s can be %s only from %s level %d, but the cluster is at level %d: raise the level first"
                                         .formatted(
                                                 setting.getKey(),
                                                 setting.getValue().isBlank() ? "empty" : "set",
@@ -107,7 +107,7 @@ final class AgreedSettings {
                 .map(edit ->
                         Refused.because(
                                 Rejection.INVALID_CONFIG,
-                                "%s must be the same on all brokers: set it for all of them, or for a topic",
+                                "%s must be the same on all brokers: set it cluster-wide, or on a topic",
                                 edit.key()))
                 .findFirst();
     }
@@ -131,7 +131,7 @@ final class AgreedSettings {
             return Optional.of(
                     Refused.because(
                             Rejection.INVALID_UPDATE_VERSION,
-                            "users, ACLs and quotas cannot be read below %s %d: delete them first",
+                            "users, ACLs and quotas are not supported below %s %d: delete them first",
                             FeatureRules.RULES,
                             LEVEL));
         }
@@ -148,7 +148,7 @@ final class AgreedSettings {
                     return Optional.of(
                             Refused.because(
                                     Rejection.INVALID_UPDATE_VERSION,
-                                    "%s of %s cannot be read below %s %d: delete that setting first",
+                                    "%s of %s is not supported below %s %d: delete that setting first",
                                     setting.getKey(),
                                     resource,
                                     FeatureRules.RULES,

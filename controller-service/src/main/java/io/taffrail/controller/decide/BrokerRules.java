@@ -39,12 +39,13 @@ final class BrokerRules {
             MetadataImage image, RegisterNode command, long index) {
         int id = command.nodeId();
         if (id < 0) {
-            return refuse(Rejection.INVALID_REQUEST, "node id %d is below 0", id);
+            return refuse(Rejection.INVALID_REQUEST, "node id %d is negative", id);
         }
         if (!command.clusterId().isEmpty() && !command.clusterId().equals(image.clusterId())) {
             return refuse(
                     Rejection.INCONSISTENT_CLUSTER_ID,
-                    "node %d has data of cluster %s, and this is cluster %s: point it to its own controller, or give it an empty directory",
+                    "node %d has data from cluster %s, but this is cluster %s: point it to its own controller,"
+                            + " or give it an empty directory",
                     id,
                     command.clusterId(),
                     image.clusterId());
@@ -60,7 +61,7 @@ final class BrokerRules {
         if (present != null && !present.fenced() && isSecondProcess(present, command)) {
             return refuse(
                     Rejection.DUPLICATE_BROKER_REGISTRATION,
-                    "node %d is alive at %s: stop it, or give this one another id",
+                    "node %d is already running at %s: stop it, or give this node another id",
                     id,
                     present.endpoints());
         }

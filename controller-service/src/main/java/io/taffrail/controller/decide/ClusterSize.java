@@ -51,7 +51,9 @@ public record ClusterSize(int partitionsMax) {
                 : Optional.of(
                         Refused.because(
                                 Rejection.POLICY_VIOLATION,
-                                "the cluster has %d partitions, and %d more would be above the %d that its nodes' heaps have room for: delete topics, ask for fewer partitions, or give all nodes larger heaps (TAFFRAIL_HEAP)",
+                                "the cluster has %d partitions, and %d more would exceed the limit of %d for its nodes'"
+                                        + " heaps: delete topics, request fewer partitions, or increase the heap on all nodes"
+                                        + " (TAFFRAIL_HEAP)",
                                 present,
                                 added,
                                 partitionsMax));

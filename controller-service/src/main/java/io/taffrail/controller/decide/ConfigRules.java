@@ -103,13 +103,13 @@ final class ConfigRules {
                             ? Optional.empty()
                             : rejected(
                                     Rejection.BROKER_ID_NOT_REGISTERED,
-                                    "broker '%s' is not registered: name a registered one, or none for all brokers",
+                                    "broker '%s' is not registered: specify a registered broker, or none for all brokers",
                                     resource.name());
             case GROUP ->
                     resource.name().isEmpty()
                             ? rejected(
                                     Rejection.INVALID_REQUEST,
-                                    "settings of a group were sent without its name: name the group")
+                                    "the group name is missing: specify the group to configure")
                             : Optional.empty();
             case CONTROLLER -> Optional.empty();
         };
@@ -126,7 +126,7 @@ final class ConfigRules {
         if (isOfAll && edit.key().equals(BrokerConfigs.BROKER_DRAIN)) {
             return rejected(
                     Rejection.INVALID_CONFIG,
-                    "%s cannot be set for all brokers, since no broker would be left to lead: name one",
+                    "%s cannot be set for all brokers, because no broker would be left to lead: specify one broker",
                     edit.key());
         }
         ConfigKey key = catalogue(resource).find(edit.key());
@@ -135,7 +135,7 @@ final class ConfigRules {
                 if (edit.value() == null) {
                     yield rejected(
                             Rejection.INVALID_CONFIG,
-                            "%s is to be set, but there is no value: give one, or delete it",
+                            "no value was given for %s: specify one, or delete the setting",
                             edit.key());
                 }
                 settings.put(edit.key(), edit.value());
@@ -154,7 +154,7 @@ final class ConfigRules {
         if (key == null || key.type() != ConfigType.LIST) {
             return rejected(
                     Rejection.INVALID_CONFIG,
-                    "%s is not a list: set it, instead of adding to it or taking from it",
+                    "%s is not a list: set it instead of appending to it or subtracting from it",
                     edit.key());
         }
         var words =

@@ -116,8 +116,7 @@ public final class Decider {
         long first = Math.max(image.nextProducerId(), floor);
         if (first > Long.MAX_VALUE - PRODUCER_IDS_COUNT) {
             return Decision.unchanged(
-                    Refused.because(
-                            Rejection.UNKNOWN_SERVER_ERROR, "all producer ids are used up"));
+                    Refused.because(Rejection.UNKNOWN_SERVER_ERROR, "producer ids are exhausted"));
         }
         return new Decision<>(
                 List.of(new ProducerIdsAllocated(command.nodeId(), first, PRODUCER_IDS_COUNT)),

@@ -69,7 +69,8 @@ public final class FeatureRules {
                 : Optional.of(
                         Refused.because(
                                 Rejection.UNSUPPORTED_VERSION,
-                                "this needs %s %d, and the cluster is at %d: bring all nodes to the new build, then raise it (kafka-features upgrade --feature %s=%d)",
+                                "this operation requires %s level %d, but the cluster is at level %d: upgrade all nodes,"
+                                        + " then run kafka-features upgrade --feature %s=%d",
                                 RULES,
                                 needed,
                                 present,
@@ -86,7 +87,8 @@ public final class FeatureRules {
                 : Optional.of(
                         Refused.because(
                                 Rejection.UNSUPPORTED_VERSION,
-                                "node %d supports %s %s, and the cluster is at %d: start it with the build that the cluster runs",
+                                "node %d supports %s %s, but the cluster is at level %d: start it with the version that the"
+                                        + " cluster runs",
                                 nodeId,
                                 RULES,
                                 supported,
@@ -97,7 +99,8 @@ public final class FeatureRules {
             MetadataImage image, UpdateFeature command) {
         if (unsupported(command).isPresent()) {
             throw new UnreadableMetadata(
-                    "the cluster goes to %s %d, which this build does not support: start the build that asked for it"
+                    ("the cluster is moving to %s %d, which this version does not support: start the version that"
+                                    + " requested it")
                             .formatted(command.feature(), command.level()));
         }
         short present = image.featureLevel(RULES);
@@ -106,12 +109,12 @@ public final class FeatureRules {
         }
         if (command.level() < present && !command.mayDowngrade()) {
             return refuse(
-                    "%s is at %d, and %d is lower: ask for a downgrade if that is meant",
+                    "%s is at level %d, and %d is lower: request a downgrade explicitly",
                     RULES, present, command.level());
         }
         if (command.level() < LEVEL_OF_DRAIN && !DrainRules.draining(image).isEmpty()) {
             return refuse(
-                    "%s %d knows no drain, and brokers %s are being drained: end that first",
+                    "%s %d does not support draining, but brokers %s are being drained: end the drain first",
                     RULES, command.level(), DrainRules.draining(image));
         }
         var events = new ArrayList<MetadataEvent>();
@@ -130,14 +133,14 @@ public final class FeatureRules {
         if (!command.feature().equals(RULES)) {
             return Optional.of(
                     refused(
-                            "feature %s is not known: the features are %s",
+                            "unknown feature %s: the supported features are %s",
                             command.feature(), RULES));
         }
         return command.level() >= RULES_LEVEL_MIN && command.level() <= RULES_LEVEL_MAX
                 ? Optional.empty()
                 : Optional.of(
                         refused(
-                                "%s %d is not in %d..%d, which this build supports",
+                                "%s %d is outside the range %d to %d that this version supports",
                                 RULES, command.level(), RULES_LEVEL_MIN, RULES_LEVEL_MAX));
     }
 

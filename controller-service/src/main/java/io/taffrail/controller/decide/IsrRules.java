@@ -52,7 +52,7 @@ final class IsrRules {
                 refusal =
                         rejected(
                                 Rejection.INVALID_REQUEST,
-                                "partition %d of topic %s is named twice",
+                                "partition %d of topic %s is listed twice",
                                 proposal.partition(),
                                 proposal.topicId());
             }
@@ -126,7 +126,7 @@ final class IsrRules {
         if (present.leader() != leaderId || proposal.leaderEpoch() < present.leaderEpoch()) {
             return rejected(
                     Rejection.FENCED_LEADER_EPOCH,
-                    "node %d sent leader epoch %d, but node %d leads in epoch %d",
+                    "node %d sent leader epoch %d, but node %d is the leader in epoch %d",
                     leaderId,
                     proposal.leaderEpoch(),
                     present.leader(),
@@ -135,14 +135,15 @@ final class IsrRules {
         if (proposal.leaderEpoch() > present.leaderEpoch()) {
             return rejected(
                     Rejection.NOT_CONTROLLER,
-                    "leader epoch %d is ahead of %d here: ask the active controller",
+                    "leader epoch %d is ahead of this controller's %d: send the request to the active controller",
                     proposal.leaderEpoch(),
                     present.leaderEpoch());
         }
         if (proposal.partitionEpoch() != present.partitionEpoch()) {
             return rejected(
                     Rejection.INVALID_UPDATE_VERSION,
-                    "the proposal is for partition epoch %d, and it is %d: look at the new state first",
+                    "the proposal is for partition epoch %d, but the current epoch is %d: refresh the partition"
+                            + " state first",
                     proposal.partitionEpoch(),
                     present.partitionEpoch());
         }
@@ -156,7 +157,7 @@ final class IsrRules {
         if (!isr.contains(leaderId) || !isSet || !present.replicas().containsAll(isr)) {
             return rejected(
                     Rejection.INVALID_REQUEST,
-                    "ISR %s must have the leader %d, and replicas among %s, each once",
+                    "ISR %s must contain the leader %d and only replicas from %s, without duplicates",
                     isr,
                     leaderId,
                     present.replicas());
@@ -167,13 +168,13 @@ final class IsrRules {
             if (node == null || (joins && !node.isActive())) {
                 return rejected(
                         Rejection.INELIGIBLE_REPLICA,
-                        "node %d is fenced or leaving, and cannot join the ISR",
+                        "node %d is fenced or shutting down and cannot join the ISR",
                         member.nodeId());
             }
             if (member.nodeEpoch() != -1 && member.nodeEpoch() != node.epoch()) {
                 return rejected(
                         Rejection.INELIGIBLE_REPLICA,
-                        "node %d was heard from in epoch %d, and is now in epoch %d",
+                        "node %d was last seen in epoch %d, but is now in epoch %d",
                         member.nodeId(),
                         member.nodeEpoch(),
                         node.epoch());

@@ -41,7 +41,7 @@ final class QuotaRules {
                     seen.add(edit.key())
                             ? objection(entity, edit)
                             : refused(
-                                    "%s of %s is changed twice: change it once",
+                                    "%s of %s is changed twice in one request: remove the duplicate",
                                     edit.key(), entity);
             if (objection.isPresent()) {
                 return Decision.unchanged(objection.get());
@@ -59,11 +59,12 @@ final class QuotaRules {
         if (ip == null) {
             return isOfClients
                     ? Optional.empty()
-                    : refused("a quota needs an owner: name a user, a client id or an address");
+                    : refused(
+                            "a quota requires an entity: specify a user, a client id or an IP address");
         }
         if (isOfClients) {
             return refused(
-                    "a quota of an address holds for everybody there: leave out the user and the client id");
+                    "an IP quota applies to all clients at that address: omit the user and the client id");
         }
         return ip.equals(QuotaEntity.DEFAULT) || HostRange.isAddress(ip)
                 ? Optional.empty()
@@ -77,7 +78,7 @@ final class QuotaRules {
         boolean isOfAddress = entity.ip() != null;
         if (key == null || key.isOfAddresses() != isOfAddress) {
             return refused(
-                    "there is no quota '%s' for %s: the quotas are %s",
+                    "unknown quota '%s' for %s: use one of %s",
                     edit.key(),
                     entity,
                     Arrays.stream(QuotaKey.values())
@@ -94,7 +95,7 @@ final class QuotaRules {
             return refused("%s is %s: it must be greater than 0", edit.key(), value);
         }
         return key.isWhole() && value != Math.rint(value)
-                ? refused("%s is %s: it must be a whole number", edit.key(), value)
+                ? refused("%s is %s: it must be an integer", edit.key(), value)
                 : Optional.empty();
     }
 

@@ -53,7 +53,7 @@ final class ReassignmentRules {
                 step =
                         no(
                                 Rejection.INVALID_REQUEST,
-                                "partition %s-%d is named twice",
+                                "partition %s-%d is listed twice",
                                 name.topic(),
                                 name.partition());
             } else if (topic == null || present == null) {
@@ -151,7 +151,8 @@ final class ReassignmentRules {
         if (!mayResize && target.size() != origin.size()) {
             return no(
                     Rejection.INVALID_REPLICATION_FACTOR,
-                    "partition %s-%d has %d replicas and would get %d: give as many, or allow the change of the replication factor",
+                    "partition %s-%d has %d replicas and would have %d: keep the same number, or allow the"
+                            + " replication factor to change",
                     topic.name(),
                     present.partition(),
                     origin.size(),

@@ -17,19 +17,21 @@ final class ReplicaLists {
     /** Why these cannot be a partition's replicas, or nothing when they can. */
     static Optional<Rejected> objection(MetadataImage image, List<Integer> replicas) {
         if (replicas.isEmpty()) {
-            return bad("no replicas are given: name at least one broker");
+            return bad("the replica list is empty: specify at least one broker");
         }
         if (new HashSet<>(replicas).size() < replicas.size()) {
-            return bad("replicas %s name a broker twice", replicas);
+            return bad("replica list %s contains a broker twice", replicas);
         }
         for (int id : replicas) {
             NodeImage node = image.node(id);
             if (node == null || node.role() != NodeRole.BROKER) {
-                return bad("replicas %s name %d, which is not a registered broker", replicas, id);
+                return bad(
+                        "replica list %s contains %d, which is not a registered broker",
+                        replicas, id);
             }
         }
         return replicas.stream().noneMatch(id -> isActive(image, id))
-                ? bad("none of the replicas %s is alive: name a living broker", replicas)
+                ? bad("none of the replicas %s is alive: include a live broker", replicas)
                 : Optional.empty();
     }
 

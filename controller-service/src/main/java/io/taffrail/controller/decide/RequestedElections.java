@@ -84,7 +84,7 @@ final class RequestedElections {
         if (isLedAsAsked) {
             return rejected(
                     Rejection.ELECTION_NOT_NEEDED,
-                    "partition %s-%d is led by node %d already",
+                    "partition %s-%d is already led by node %d",
                     name.topic(),
                     name.partition(),
                     partition.leader());
@@ -106,7 +106,8 @@ final class RequestedElections {
                         name.partition())
                 : rejected(
                         Rejection.PREFERRED_LEADER_NOT_AVAILABLE,
-                        "node %d, the first replica of partition %s-%d, is not alive and in sync (ISR %s), or is being drained: start it, wait until it has caught up, or end its drain",
+                        "node %d, the preferred replica of partition %s-%d, is not alive and in sync (ISR %s), or is"
+                                + " being drained: start it, wait until it has caught up, or end its drain",
                         preferred,
                         name.topic(),
                         name.partition(),

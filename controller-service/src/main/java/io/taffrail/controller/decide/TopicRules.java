@@ -69,13 +69,13 @@ final class TopicRules {
         if (topic == null) {
             return refuse(
                     Rejection.UNKNOWN_TOPIC_ID,
-                    "topic %s does not exist: it may be deleted already",
+                    "topic %s does not exist: it may already have been deleted",
                     command.topicId());
         }
         if (isKept(image, topic)) {
             return refuse(
                     Rejection.INVALID_TOPIC_EXCEPTION,
-                    "topic %s keeps the state of coordinators and cannot be deleted: delete the groups instead",
+                    "topic %s stores coordinator state and cannot be deleted: delete the groups instead",
                     topic.name());
         }
         return new Decision<>(List.of(new TopicDeleted(topic.id(), topic.name())), new Accepted());
@@ -93,7 +93,8 @@ final class TopicRules {
         if (isKept(image, topic)) {
             return refuse(
                     Rejection.INVALID_TOPIC_EXCEPTION,
-                    "topic %s keeps the state of coordinators, and what belongs to which of its partitions follows from their number: it cannot be changed",
+                    "topic %s stores coordinator state, which is mapped to partitions by their number: the"
+                            + " partition count cannot be changed",
                     topic.name());
         }
         int present = topic.partitions().size();
@@ -101,7 +102,7 @@ final class TopicRules {
         if (added <= 0) {
             return refuse(
                     Rejection.INVALID_PARTITIONS,
-                    "topic %s has %d partitions, and %d is not more: partitions can only be added",
+                    "topic %s has %d partitions, and %d is not an increase: partitions can only be added",
                     topic.name(),
                     present,
                     command.total());
@@ -113,7 +114,7 @@ final class TopicRules {
         if (isAssigned && command.assignment().size() != added) {
             return refuse(
                     Rejection.INVALID_REPLICA_ASSIGNMENT,
-                    "%d partitions are to be added to topic %s, but brokers are given for %d",
+                    "%d partitions are being added to topic %s, but the assignment covers %d",
                     added,
                     topic.name(),
                     command.assignment().size());
@@ -177,14 +178,15 @@ final class TopicRules {
         if (image.topic(name) != null) {
             return Optional.of(
                     Refused.because(
-                            Rejection.TOPIC_ALREADY_EXISTS, "topic %s exists already", name));
+                            Rejection.TOPIC_ALREADY_EXISTS, "topic %s already exists", name));
         }
         String colliding = image.collidingTopic(name);
         if (colliding != null) {
             return Optional.of(
                     Refused.because(
                             Rejection.INVALID_TOPIC_EXCEPTION,
-                            "topic name '%s' collides with topic '%s': metrics cannot tell '.' from '_', so choose another",
+                            "topic name '%s' collides with topic '%s': metric names do not distinguish '.' from '_', so"
+                                    + " choose another name",
                             name,
                             colliding));
         }
@@ -222,7 +224,7 @@ final class TopicRules {
         if (partitions < 1) {
             return bad(
                     Rejection.INVALID_PARTITIONS,
-                    "number of partitions %d is below 1: give at least one",
+                    "the number of partitions is %d, but must be at least 1",
                     partitions);
         }
         if (partitions > PARTITIONS_MAX) {
@@ -231,7 +233,7 @@ final class TopicRules {
         if (replicationFactor < 1) {
             return bad(
                     Rejection.INVALID_REPLICATION_FACTOR,
-                    "replication factor %d is below 1: give at least one",
+                    "the replication factor is %d, but must be at least 1",
                     replicationFactor);
         }
         var brokers =
@@ -246,7 +248,7 @@ final class TopicRules {
         if (placement.brokerCount() < replicationFactor) {
             return bad(
                     Rejection.INVALID_REPLICATION_FACTOR,
-                    "replication factor %d is above the number of brokers, which is %d: lower it, or start more brokers",
+                    "replication factor %d exceeds the number of brokers, %d: reduce it, or start more brokers",
                     replicationFactor,
                     placement.brokerCount());
         }
@@ -262,7 +264,7 @@ final class TopicRules {
             if (replicas.isEmpty() || replicas.size() != replicationFactor) {
                 return bad(
                         Rejection.INVALID_REPLICA_ASSIGNMENT,
-                        "partitions have %d and %d replicas: give each the same number, at least one",
+                        "partitions have %d and %d replicas: all must have the same number, at least one",
                         replicationFactor,
                         replicas.size());
             }
@@ -281,7 +283,7 @@ final class TopicRules {
     private static Rejected tooMany(int partitions) {
         return new Rejected(
                 Rejection.INVALID_PARTITIONS,
-                "number of partitions %d is above %d for one topic: lower it, or use several topics"
+                "%d partitions exceed the limit of %d per topic: use fewer, or use several topics"
                         .formatted(partitions, PARTITIONS_MAX));
     }
 

@@ -35,8 +35,7 @@ final class UserRules {
             MetadataImage image, ChangePassword command) {
         String user = command.user();
         if (user.isEmpty()) {
-            return refuse(
-                    Rejection.UNACCEPTABLE_CREDENTIAL, "a password needs a user: give the name");
+            return refuse(Rejection.UNACCEPTABLE_CREDENTIAL, "the user name must not be empty");
         }
         Map<String, ScramCredential> present = image.access().credentials(user);
         Set<String> seen = new HashSet<>();
@@ -47,14 +46,14 @@ final class UserRules {
             if (!MECHANISMS.contains(mechanism)) {
                 return refuse(
                         Rejection.UNSUPPORTED_SASL_MECHANISM,
-                        "passwords are kept for %s, not for '%s'",
+                        "passwords can be stored for %s, not for '%s'",
                         MECHANISMS.stream().sorted().toList(),
                         mechanism);
             }
             if (!seen.add(mechanism)) {
                 return refuse(
                         Rejection.DUPLICATE_RESOURCE,
-                        "the password of %s for %s is changed twice: change it once",
+                        "the password of %s for %s is changed twice in one request: remove the duplicate",
                         user,
                         mechanism);
             }
@@ -64,7 +63,7 @@ final class UserRules {
             if (credential != null && !hasGoodIterations(credential)) {
                 return refuse(
                         Rejection.UNACCEPTABLE_CREDENTIAL,
-                        "%d iterations for %s are not in %d..%d",
+                        "%d iterations for %s are outside the range %d to %d",
                         credential.iterations(),
                         user,
                         ITERATIONS_MIN,
@@ -92,16 +91,16 @@ final class UserRules {
         if (isPresent) {
             return refuse(
                     Rejection.DUPLICATE_RESOURCE,
-                    "there is an API key %s already: make another",
+                    "API key %s already exists: create another",
                     command.id());
         }
         if (command.id().isEmpty() || key.user().isEmpty()) {
-            return refuse(Rejection.INVALID_REQUEST, "an API key needs an id and a user");
+            return refuse(Rejection.INVALID_REQUEST, "an API key requires an id and a user");
         }
         if (key.expiresMs() <= nowMs) {
             return refuse(
                     Rejection.INVALID_REQUEST,
-                    "the API key for %s would have ended already: choose a later time",
+                    "the expiry time of the API key for %s is in the past: choose a later time",
                     key.user());
         }
         return changed(

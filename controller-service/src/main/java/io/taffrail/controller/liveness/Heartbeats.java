@@ -94,7 +94,7 @@ public final class Heartbeats {
                 ? Optional.of(
                         Refused.because(
                                 Rejection.DUPLICATE_BROKER_REGISTRATION,
-                                "broker %d is alive at %s",
+                                "broker %d is already running at %s",
                                 present.id(),
                                 present.endpoints()))
                 : Optional.empty();

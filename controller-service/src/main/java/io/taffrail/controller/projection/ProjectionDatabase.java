@@ -76,7 +76,8 @@ public final class ProjectionDatabase {
             }
             Path aside = putAside(file);
             LOG.warn(
-                    "the projection's database {} is damaged and was moved to {}; a new one is filled from the metadata log: {}",
+                    "the projection database {} is damaged and was moved to {}; rebuilding it from the metadata"
+                            + " log: {}",
                     file,
                     aside.getFileName(),
                     failure.getMessage());

@@ -119,7 +119,7 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
             Change queued = change;
             if (queuedEvents + change.weight() > queuedEventsMax && !queue.isEmpty()) {
                 LOG.warn(
-                        "the projection is behind by more than {} events: it skips to index {}",
+                        "the projection is more than {} events behind: skipping to index {}",
                         queuedEventsMax,
                         change.after().appliedIndex());
                 queue.clear();
@@ -171,12 +171,13 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
                 writer.write(batch, clock.nowMs());
                 written = true;
                 if (hasFailed) {
-                    LOG.info("the projection is written again");
+                    LOG.info("writes to the projection have resumed");
                 }
             } catch (RuntimeException failure) {
                 if (!hasFailed) {
                     LOG.warn(
-                            "cannot write to the database of the projection (taffrail.controller.projection.jdbc-url); retrying every {} ms, and queries fail until then: {}",
+                            "cannot write to the projection database (taffrail.controller.projection.jdbc-url); retrying"
+                                    + " every {} ms, and queries fail in the meantime: {}",
                             RETRY_MS,
                             NestedExceptionUtils.getMostSpecificCause(failure).toString());
                 }

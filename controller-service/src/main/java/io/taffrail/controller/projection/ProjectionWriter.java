@@ -132,7 +132,7 @@ public final class ProjectionWriter {
                 null,
                 null,
                 "Controller",
-                "what happened after index %d and up to index %d is not in this history"
+                "the events after index %d up to index %d are missing from this history"
                         .formatted(fromIndex, toIndex),
                 null,
                 null);

@@ -52,7 +52,8 @@ final class AppliedState {
         short level = image.featureLevel(RulesLevels.FEATURE);
         if (level > RulesLevels.SUPPORTED.max()) {
             throw new UnreadableMetadata(
-                    "the metadata were written by a newer version of Taffrail (%s is at %d, and this version knows %s): start that version"
+                    ("the metadata was written by a newer version of Taffrail (%s is at %d, but this version"
+                                    + " supports %s): start that version")
                             .formatted(RulesLevels.FEATURE, level, RulesLevels.SUPPORTED));
         }
     }

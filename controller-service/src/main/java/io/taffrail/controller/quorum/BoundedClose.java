@@ -37,10 +37,10 @@ final class BoundedClose {
             closing.get(limit.toMillis(), TimeUnit.MILLISECONDS);
             return true;
         } catch (TimeoutException e) {
-            var where = new IllegalStateException("where it waits");
+            var where = new IllegalStateException("stack trace of the blocked thread");
             where.setStackTrace(thread.getStackTrace());
             LOG.error(
-                    "{} did not close within {} ms: this process goes on without it, as after a kill",
+                    "{} did not close within {} ms: continuing without it, as after a crash",
                     name,
                     limit.toMillis(),
                     where);
@@ -49,7 +49,7 @@ final class BoundedClose {
             Thread.currentThread().interrupt();
             return false;
         } catch (ExecutionException e) {
-            throw new IOException(name + " closed with a failure", e.getCause());
+            throw new IOException(name + " failed to close", e.getCause());
         }
     }
 }

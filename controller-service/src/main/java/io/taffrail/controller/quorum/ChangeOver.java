@@ -61,7 +61,8 @@ final class ChangeOver implements GrpcServices.Customizer {
             var both = new ChangeOver(keys, QUIET);
             if (!keys.isTransition()) {
                 LOG.info(
-                        "controller {} still takes other controllers in plain text, until none has come so for {} minutes",
+                        "controller {} still accepts plaintext connections from other controllers, until there has"
+                                + " been none for {} minutes",
                         config.nodeId(),
                         QUIET.toMinutes());
                 both.endWhenQuiet(marker);
@@ -83,10 +84,10 @@ final class ChangeOver implements GrpcServices.Customizer {
                     isOver = true;
                     try {
                         Files.deleteIfExists(marker);
-                        LOG.info("controllers speak encrypted alone from now on");
+                        LOG.info("controllers now accept only encrypted connections");
                     } catch (IOException e) {
                         LOG.warn(
-                                "{} cannot be deleted, so that the next start takes plain text again",
+                                "{} cannot be deleted, so the next start will accept plaintext connections again",
                                 marker,
                                 e);
                     }

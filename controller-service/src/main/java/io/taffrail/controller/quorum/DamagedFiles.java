@@ -30,7 +30,8 @@ record DamagedFiles(String what) {
         if (isDamage(failure)) {
             throw new IOException(
                     what
-                            + ", and no other controller to get it from: restore the newest copy of the directory (docs/RECOVERY.md)",
+                            + ", and there is no other controller to copy it from: restore the newest copy of the"
+                            + " directory (docs/RECOVERY.md)",
                     failure);
         }
         if (failure instanceof IOException io) {

@@ -59,7 +59,7 @@ final class LeadershipTransfer {
             return handOver(_ -> true);
         } catch (IOException e) {
             LOG.info(
-                    "controller {} could not hand over ({}): the others elect one",
+                    "controller {} could not transfer leadership ({}): the others will elect a leader",
                     config.nodeId(),
                     e.getMessage());
             return Optional.empty();
@@ -93,7 +93,8 @@ final class LeadershipTransfer {
         if (successor.isEmpty()) {
             return Refused.because(
                     Rejection.REQUEST_TIMED_OUT,
-                    "controller %d leads, and no other voter took over within %d ms, so it was not removed: see whether the others run, and try again",
+                    "controller %d is the leader and was not removed, because no other voter took over within %d"
+                            + " ms: check that the others are running, and retry",
                     config.nodeId(),
                     HAND_OVER_MS);
         }
@@ -110,7 +111,8 @@ final class LeadershipTransfer {
         } catch (IOException e) {
             return Refused.because(
                     Rejection.REQUEST_TIMED_OUT,
-                    "controller %d, which leads in place of controller %d, did not say whether it removed it (%s): look at the voters before you repeat it",
+                    "controller %d, which took over from controller %d, did not confirm the removal (%s): check"
+                            + " the voters before you retry",
                     successor.get().id(),
                     config.nodeId(),
                     String.valueOf(e.getMessage()));

@@ -25,7 +25,8 @@ public final class LocalMetadataLog implements MetadataLog {
 
     private static final CommandReply ALONE =
             Refused.because(
-                    Rejection.INVALID_REQUEST, "a log in memory has one controller, for good");
+                    Rejection.INVALID_REQUEST,
+                    "an in-memory log always has exactly one controller");
 
     private final AppliedState state = new AppliedState();
     private final Clock clock;

@@ -52,13 +52,13 @@ final class LogCheck {
             if (file.isTorn() && isWrittenTo(path)) {
                 cut(path, file.wholeBytes());
                 LOG.warn(
-                        "{} ended in a write that was not synced when this controller went: it was cut off at byte {}",
+                        "{} ended with a write that was not synced when this controller stopped: truncated it at byte {}",
                         path,
                         file.wholeBytes());
             } else if (!file.isWhole()) {
                 throw new CorruptedFileException(
                         path.toFile(),
-                        "what begins at byte %d is not an entry with its checksum"
+                        "the data at byte %d is not an entry with a valid checksum"
                                 .formatted(file.wholeBytes()));
             }
             long firstIndex = index(SEGMENT, path);

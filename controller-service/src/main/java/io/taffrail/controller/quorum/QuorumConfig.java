@@ -54,7 +54,7 @@ public record QuorumConfig(
         }
 
         private static String notAPeer(String text) {
-            return "controller peer '" + text + "' is not readable: write id@host:port";
+            return "invalid controller peer '" + text + "': use id@host:port";
         }
     }
 
@@ -64,26 +64,29 @@ public record QuorumConfig(
         for (Peer peer : peers) {
             if (!ids.add(peer.id())) {
                 throw new IllegalArgumentException(
-                        "controller peers name id " + peer.id() + " twice: give each its own");
+                        "controller peer id "
+                                + peer.id()
+                                + " is listed twice: give each peer a unique id");
             }
         }
         if (!ids.contains(nodeId)) {
             throw new IllegalArgumentException(
-                    "controller id %d is not among the peers %s: add it there"
+                    "controller id %d is not among the peers %s: add it to the list"
                             .formatted(nodeId, ids));
         }
         if (electionTimeoutMs < 100) {
             throw new IllegalArgumentException(
-                    "election timeout of %d ms is below 100: raise it, or pauses look like deaths"
+                    "election timeout of %d ms is below 100: increase it, or pauses will be mistaken for failures"
                             .formatted(electionTimeoutMs));
         }
         if (snapshotEntries < 1) {
             throw new IllegalArgumentException(
-                    "snapshot every %d entries is below 1: raise it".formatted(snapshotEntries));
+                    "the snapshot interval of %d entries is below 1: increase it"
+                            .formatted(snapshotEntries));
         }
         if (auditMs < 1) {
             throw new IllegalArgumentException(
-                    "audit every %d ms is below 1: raise it".formatted(auditMs));
+                    "the audit interval of %d ms is below 1: increase it".formatted(auditMs));
         }
     }
 

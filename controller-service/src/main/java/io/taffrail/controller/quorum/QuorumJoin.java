@@ -88,7 +88,7 @@ final class QuorumJoin implements AutoCloseable {
         try (var probe = new PeerProbe(others(), config.keys())) {
             return step(probe);
         } catch (IOException e) {
-            fail("tries again, because " + e.getMessage());
+            fail("is retrying, because " + e.getMessage());
             return false;
         }
     }
@@ -111,7 +111,7 @@ final class QuorumJoin implements AutoCloseable {
                 return join(other, established);
             }
         }
-        say("waits until the others have a leader: " + others);
+        say("is waiting for the others to elect a leader: " + others);
         return false;
     }
 
@@ -119,13 +119,15 @@ final class QuorumJoin implements AutoCloseable {
         boolean areAllEmpty = others.values().stream().allMatch(Empty.class::isInstance);
         if (!areAllEmpty || isOut || marker.isOfMember()) {
             say(
-                    "has no log, and waits until every other controller says that it has none either, or leads: "
+                    "has no log, and is waiting until all other controllers report that they have none either,"
+                            + " or one is the leader: "
                             + others);
             return false;
         }
         addGroup(RatisNames.group(config.peers()));
         marker.delete();
-        LOG.info("controller {} begins a new quorum with {}", config.nodeId(), others.keySet());
+        LOG.info(
+                "controller {} is starting a new quorum with {}", config.nodeId(), others.keySet());
         return true;
     }
 
@@ -133,11 +135,11 @@ final class QuorumJoin implements AutoCloseable {
         boolean isMember = leader.hasMember(config.nodeId());
         if (isMember && isOut && isRunning()) {
             marker.delete();
-            LOG.info("controller {} has caught up, and votes", config.nodeId());
+            LOG.info("controller {} has caught up and is now a voter", config.nodeId());
             return true;
         }
         if (isMember && hasGroup()) {
-            say("has opened a log and is taken in");
+            say("has opened a log and is being added to the quorum");
             return false;
         }
         boolean isGuest = !isMember && !marker.isOfMember();
@@ -147,7 +149,7 @@ final class QuorumJoin implements AutoCloseable {
         List<QuorumConfig.Peer> without =
                 leader.members().stream().filter(peer -> peer.id() != config.nodeId()).toList();
         if (!isOut) {
-            say("has no log, and the quorum that it belongs to has one: it joins again");
+            say("has no log, but its quorum has one: rejoining");
             marker.write(true);
             PeerProbe.changeMembers(
                     peer(leader.id()),
@@ -176,7 +178,7 @@ final class QuorumJoin implements AutoCloseable {
         boolean isKnown = all.stream().anyMatch(other -> other.hasMember(config.nodeId()));
         boolean isMajority = 2 * all.size() > leader.members().size();
         if (isKnown || !isMajority) {
-            say("waits until a majority agrees that it is not a member: " + all);
+            say("is waiting for a majority to confirm that it is not a member: " + all);
             return false;
         }
         if (!hasGroup()) {
@@ -184,7 +186,7 @@ final class QuorumJoin implements AutoCloseable {
             addGroup(RaftGroup.valueOf(RatisNames.GROUP));
             isOut = true;
         }
-        say("waits to be added to the quorum (kafka-metadata-quorum add-controller)");
+        say("is waiting to be added to the quorum (kafka-metadata-quorum add-controller)");
         return false;
     }
 

@@ -157,7 +157,8 @@ public final class RatisMetadataLog implements MetadataLog {
      */
     private void onLogFailed(Throwable failure) {
         LOG.error(
-                "controller {} cannot write its metadata log in {}, and takes no more changes: see to the disk, and restart it",
+                "controller {} cannot write its metadata log in {} and accepts no more changes: repair the"
+                        + " disk, then restart the controller",
                 config.nodeId(),
                 config.directory(),
                 failure);
@@ -174,7 +175,7 @@ public final class RatisMetadataLog implements MetadataLog {
         }
         marker.write(true);
         LOG.error(
-                "{}: it was moved to {}, and this controller joins again and gets everything from the others",
+                "{}: it was moved to {}, and this controller will rejoin and copy the log from the others",
                 damage.what(),
                 marker.putLogAside());
         clusterId.load(false);
@@ -193,7 +194,7 @@ public final class RatisMetadataLog implements MetadataLog {
                                 "QUORUM",
                                 self.host(),
                                 self.port(),
-                                "speak as a controller and so change the cluster's metadata"))
+                                "impersonate a controller and change the cluster's metadata"))
                 .filter(Objects::nonNull)
                 .forEach(LOG::warn);
     }
@@ -239,7 +240,7 @@ public final class RatisMetadataLog implements MetadataLog {
             return CompletableFuture.completedFuture(
                     Refused.because(
                             Rejection.INVALID_REQUEST,
-                            "the request takes %d bytes in the metadata log, and %d are the most: split it",
+                            "the request needs %d bytes in the metadata log, but the limit is %d: split it",
                             bytes.length,
                             RatisProperties.COMMAND_BYTES_MAX));
         }
@@ -257,7 +258,7 @@ public final class RatisMetadataLog implements MetadataLog {
             return CompletableFuture.completedFuture(
                     Refused.because(
                             Rejection.THROTTLING_QUOTA_EXCEEDED,
-                            "%d changes wait for the metadata log already: try again later",
+                            "%d changes are already waiting for the metadata log: retry later",
                             RatisProperties.PENDING_MAX));
         }
         try {
@@ -282,10 +283,11 @@ public final class RatisMetadataLog implements MetadataLog {
             return CompletableFuture.completedFuture(
                     Refused.because(
                             Rejection.INVALID_REQUEST,
-                            "controller %d is alone and opens no port for others: name it in its own taffrail.controller.peers together with the others, and restart it",
+                            "controller %d runs alone and has no port for other controllers: list it with the others in"
+                                    + " its taffrail.controller.peers, and restart it",
                             config.nodeId()));
         }
-        LOG.info("{} asks for other voters: {}", principal, change);
+        LOG.info("{} requested a voter change: {}", principal, change);
         return voters.change(change);
     }
 
@@ -301,7 +303,7 @@ public final class RatisMetadataLog implements MetadataLog {
                     () -> new LeadershipTransfer(config, raft).handOver(),
                     CLOSE_LIMIT);
         } catch (IOException e) {
-            LOG.warn("controller {} goes without a successor", config.nodeId(), e);
+            LOG.warn("controller {} is stopping without a successor", config.nodeId(), e);
         }
     }
 
@@ -348,11 +350,12 @@ public final class RatisMetadataLog implements MetadataLog {
         boolean isKnown = leader >= 0 && leader != config.nodeId();
         return Refused.because(
                 Rejection.NOT_CONTROLLER,
-                "controller %d does not lead: %s",
+                "controller %d is not the active controller: %s",
                 config.nodeId(),
                 isKnown
-                        ? "ask controller %d at %s".formatted(leader, hostOf(leader))
-                        : "a leader is being elected, so try again");
+                        ? "send the request to controller %d at %s"
+                                .formatted(leader, hostOf(leader))
+                        : "a leader election is in progress, so retry");
     }
 
     private String hostOf(int leader) {
@@ -366,14 +369,18 @@ public final class RatisMetadataLog implements MetadataLog {
     private static CommandReply unknownOutcome(@Nullable Throwable cause) {
         return Refused.because(
                 Rejection.REQUEST_TIMED_OUT,
-                "the metadata log did not answer (%s): it may or may not have been done, so look before you repeat it",
+                "the metadata log did not respond (%s): the change may or may not have been applied, so"
+                        + " check before you retry",
                 cause == null ? "no reason given" : String.valueOf(cause.getMessage()));
     }
 
     private synchronized void onLeadership(boolean leads) {
         if (isLeader != leads) {
             isLeader = leads;
-            LOG.info("controller {} {}", config.nodeId(), leads ? "leads" : "leads no more");
+            LOG.info(
+                    "controller {} {}",
+                    config.nodeId(),
+                    leads ? "is now the leader" : "is no longer the leader");
             state.lead(leads);
         }
     }

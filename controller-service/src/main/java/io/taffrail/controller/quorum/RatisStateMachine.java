@@ -178,7 +178,7 @@ final class RatisStateMachine extends BaseStateMachine {
         // Ratis' verifySavedMD5 compares what it is given with the same file that this came from.
         if (saved != null && !saved.equals(MD5FileUtil.computeMd5ForFile(path.toFile()))) {
             throw new CorruptedFileException(
-                    path.toFile(), "its MD5 is not the one that was written beside it");
+                    path.toFile(), "its MD5 does not match the stored checksum");
         }
         MetadataImage image = ImageCodec.decodeImage(ByteBuffer.wrap(Files.readAllBytes(path)));
         setLastAppliedTermIndex(snapshot.getTermIndex());

@@ -110,14 +110,14 @@ final class RatisVoters {
             case VoterChange.Add add when ids.contains(add.id()) ->
                     refused(
                             Rejection.DUPLICATE_VOTER,
-                            "controller %d is one of the voters %s already",
+                            "controller %d is already one of the voters %s",
                             add.id(),
                             ids);
             case VoterChange.Add _ -> Optional.empty();
             case VoterChange.Remove remove when !ids.contains(remove.id()) ->
                     refused(
                             Rejection.VOTER_NOT_FOUND,
-                            "controller %d is none of the voters %s",
+                            "controller %d is not one of the voters %s",
                             remove.id(),
                             ids);
             case VoterChange.Remove remove when ids.size() == 1 ->
@@ -160,11 +160,13 @@ final class RatisVoters {
             case ReconfigurationInProgressException _ ->
                     Refused.because(
                             Rejection.REQUEST_TIMED_OUT,
-                            "another change of the voters is under way: wait for its end, and look before you ask again");
+                            "another voter change is in progress: wait for it to complete, and check the voters before"
+                                    + " you retry");
             case ReconfigurationTimeoutException _ ->
                     Refused.because(
                             Rejection.REQUEST_TIMED_OUT,
-                            "controller %d did not catch up, so the voters are as they were: start it with an empty directory and with the address that you gave",
+                            "controller %d did not catch up, so the voters are unchanged: start it with an empty"
+                                    + " directory at the address that you specified",
                             change.id());
             case null, default -> unknownOutcome(change, cause);
         };
@@ -172,13 +174,14 @@ final class RatisVoters {
 
     private static CommandReply lost() {
         return Refused.because(
-                Rejection.NOT_CONTROLLER, "this controller leads no more: ask the one that does");
+                Rejection.NOT_CONTROLLER,
+                "this is no longer the active controller: send the request to the active controller");
     }
 
     private static Refused unknownOutcome(VoterChange change, @Nullable Throwable cause) {
         return Refused.because(
                 Rejection.REQUEST_TIMED_OUT,
-                "the quorum did not answer about controller %d (%s): look at its voters before you repeat it",
+                "the quorum did not respond about controller %d (%s): check the voters before you retry",
                 change.id(),
                 cause == null ? "no reason given" : String.valueOf(cause.getMessage()));
     }

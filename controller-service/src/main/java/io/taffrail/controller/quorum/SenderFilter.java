@@ -75,7 +75,8 @@ final class SenderFilter extends ServerTransportFilter implements ServerIntercep
                         isRejected = true;
                         call.close(
                                 Status.FAILED_PRECONDITION.withDescription(
-                                        "the sender is of another cluster, or cannot be reached at its address in taffrail.controller.peers"),
+                                        "the sender belongs to another cluster, or cannot be reached at its address in"
+                                                + " taffrail.controller.peers"),
                                 new Metadata());
                     }
                 }

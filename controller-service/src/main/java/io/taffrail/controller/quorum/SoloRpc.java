@@ -102,7 +102,7 @@ public final class SoloRpc implements RpcType {
         }
 
         private static IOException noOther() {
-            return new IOException("a quorum of one has no other controller to ask");
+            return new IOException("a single-node quorum has no other controller to contact");
         }
     }
 }

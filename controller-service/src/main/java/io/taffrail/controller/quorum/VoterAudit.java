@@ -62,7 +62,7 @@ final class VoterAudit implements AutoCloseable {
                 try {
                     look();
                 } catch (IOException | RuntimeException e) {
-                    LOG.debug("the voters could not be looked at this time", e);
+                    LOG.debug("the voter audit failed this time", e);
                 }
             }
         } catch (InterruptedException e) {
@@ -123,21 +123,23 @@ final class VoterAudit implements AutoCloseable {
     private void act(Finding finding) {
         boolean hasSuccessor = !finding.successors().isEmpty();
         LOG.error(
-                "{}. Its folder may have been replaced by an older copy, which must not be done: delete a controller's folder instead, and it joins with nothing (decision 12). Controller {} {}",
+                "{}. Its directory may have been replaced with an older copy, which is unsafe: delete a"
+                        + " controller's directory instead, so that it rejoins empty (decision 12). Controller {} {}",
                 finding.voters().stream()
                         .map(VoterAudit::sentence)
                         .collect(Collectors.joining(". ")),
                 config.nodeId(),
                 hasSuccessor
-                        ? "hands over now, and the next leader sends what is missing"
-                        : "goes on to lead, because no other voter has shown that it has everything: bring the others back, and it will hand over to one of them");
+                        ? "is transferring leadership, and the next leader will send the missing entries"
+                        : "remains the leader, because no other voter is known to have all entries: restart the"
+                                + " others, and it will transfer leadership to one of them");
         if (hasSuccessor) {
             handOver(finding);
         }
     }
 
     private static String sentence(Answer voter) {
-        return "controller %d counts as one that has entry %s, and its log ends with entry %s"
+        return "controller %d is recorded as having entry %s, but its log ends at entry %s"
                 .formatted(voter.id(), voter.counted(), voter.has());
     }
 
@@ -146,7 +148,8 @@ final class VoterAudit implements AutoCloseable {
             transfer.handOver(voter -> finding.successors().contains(voter.id()));
         } catch (IOException e) {
             LOG.warn(
-                    "controller {} did not see one of {} lead in its place ({}): when it leads on, it may try again in {} s",
+                    "controller {} did not see any of {} take over ({}): if it remains the leader, it may retry"
+                            + " in {} s",
                     config.nodeId(),
                     finding.successors(),
                     e.getMessage(),

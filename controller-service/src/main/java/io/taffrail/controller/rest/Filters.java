@@ -51,7 +51,7 @@ final class Filters {
                     : Long.valueOf(Instant.parse(text).toEpochMilli());
         } catch (DateTimeParseException | NumberFormatException e) {
             throw new BadQuery(
-                    "%s '%s' is not a time: write 2026-01-31T12:00:00Z, or milliseconds since 1970"
+                    "%s '%s' is not a valid time: use 2026-01-31T12:00:00Z, or milliseconds since the epoch"
                             .formatted(parameter, text));
         }
     }

@@ -30,14 +30,14 @@ final class Paging {
             Sort defaultSort,
             String tieBreaker) {
         if (page < 0) {
-            throw new BadQuery("page %d is below 0: the first page is 0".formatted(page));
+            throw new BadQuery("page %d is negative: the first page is 0".formatted(page));
         }
         if (size < 1 || size > SIZE_MAX) {
-            throw new BadQuery("size %d is not in 1..%d".formatted(size, SIZE_MAX));
+            throw new BadQuery("size %d is outside the range 1 to %d".formatted(size, SIZE_MAX));
         }
         if ((long) page * size > ROWS_SKIPPED_MAX) {
             throw new BadQuery(
-                    "page %d of size %d begins after row %d: filter instead"
+                    "page %d of size %d starts after row %d: use a filter instead"
                             .formatted(page, size, ROWS_SKIPPED_MAX));
         }
         Sort order = sort == null ? defaultSort : parse(sort, sortable);
@@ -51,7 +51,7 @@ final class Paging {
         boolean isDirection = direction.equals("asc") || direction.equals("desc");
         if (property == null || !isDirection) {
             throw new BadQuery(
-                    "sort '%s' cannot be used: sort by one of %s, with ,asc or ,desc behind it"
+                    "invalid sort '%s': use one of %s, followed by ,asc or ,desc"
                             .formatted(sort, sortable.keySet().stream().sorted().toList()));
         }
         return Sort.by(

@@ -28,7 +28,7 @@ public class Problems {
                         .formatted(
                                 wrong.getName(),
                                 wrong.getValue(),
-                                type == null ? "that is asked for" : type.getSimpleName()));
+                                type == null ? "required here" : type.getSimpleName()));
     }
 
     /**
@@ -43,13 +43,13 @@ public class Problems {
                         "the database of this controller is unavailable: "
                                 + failure.getMostSpecificCause().getMessage()
                                 + "; check its server and disk, and query another controller meanwhile");
-        problem.setTitle("The view of the metadata cannot be read");
+        problem.setTitle("The metadata view is unavailable");
         return problem;
     }
 
     private static ProblemDetail problem(String detail) {
         var problem = ProblemDetail.forStatusAndDetail(HttpStatus.BAD_REQUEST, detail);
-        problem.setTitle("The request cannot be read");
+        problem.setTitle("Invalid request");
         return problem;
     }
 }

@@ -51,7 +51,8 @@ class FileSettingsTest {
                     .isEqualTo(Errors.INVALID_REPLICATION_FACTOR);
             assertThat(answered.errorMessage())
                     .isEqualTo(
-                            "replication factor 2 is above the number of brokers, which is 1: lower it, or start more brokers; it follows from default.replication.factor and min.insync.replicas");
+                            "replication factor 2 exceeds the number of brokers, 1: reduce it, or start more brokers;"
+                                    + " the default comes from default.replication.factor and min.insync.replicas");
         }
     }
 

@@ -36,7 +36,7 @@ class RulesLevelApiTest {
             AlterConfigsResourceResponse refused = drain(one);
             assertThat(Errors.forCode(refused.errorCode())).isEqualTo(Errors.UNSUPPORTED_VERSION);
             assertThat(refused.errorMessage())
-                    .contains("needs taffrail.rules 2, and the cluster is at 1");
+                    .contains("requires taffrail.rules level 2, but the cluster is at level 1");
 
             assertThat(finalizeLevel(one, 2, UPGRADE)).isEqualTo(Errors.NONE);
             assertThat(drain(one).errorCode()).isZero();

@@ -83,13 +83,13 @@ class ControllerApplicationTest {
             assertThat(tooLarge.statusCode()).isEqualTo(400);
             assertThat(tooLarge.headers().firstValue("Content-Type").orElseThrow())
                     .startsWith("application/problem+json");
-            assertThat(tooLarge.body()).contains("size 1001 is not in 1..1000");
+            assertThat(tooLarge.body()).contains("size 1001 is outside the range 1 to 1000");
             assertThat(fetch(app, "/controller/v1/topics?page=-1").statusCode()).isEqualTo(400);
             assertThat(fetch(app, "/controller/v1/topics?page=x").statusCode()).isEqualTo(400);
             assertThat(fetch(app, "/controller/v1/topics?sort=secret").body())
-                    .contains("sort by one of [name, partitions, replicationFactor]");
+                    .contains("use one of [name, partitions, replicationFactor]");
             assertThat(fetch(app, "/controller/v1/events?since=yesterday").body())
-                    .contains("is not a time");
+                    .contains("is not a valid time");
         }
     }
 

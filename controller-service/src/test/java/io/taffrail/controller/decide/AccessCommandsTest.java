@@ -56,7 +56,9 @@ class AccessCommandsTest {
         CommandReply reply =
                 given.when(new AddAcls(List.of(acl("orders", "*"), acl("orders", "shop.local"))));
 
-        assertThat(message(reply)).startsWith("'shop.local' is no address").contains("10.0.0.0/8");
+        assertThat(message(reply))
+                .startsWith("'shop.local' is not an IP address")
+                .contains("10.0.0.0/8");
         assertThat(given.image.access().acls()).isEmpty();
     }
 
@@ -133,14 +135,15 @@ class AccessCommandsTest {
         assertThat(given.refusal(withdrawn)).isEqualTo(Rejection.RESOURCE_NOT_FOUND);
 
         var past = new ChangeApiKey("k2", new ApiKey("k2", "alice", "aGFzaA==", 0, 5));
-        assertThat(message(given.when(past))).contains("would have ended already");
+        assertThat(message(given.when(past))).contains("is in the past");
     }
 
     @Test
     void buildsThatReadNoUsersAreNotMadeToWriteThem() {
         given.when(new AddAcls(List.of(acl("orders", "*"))));
         var lower = new UpdateFeature(FeatureRules.RULES, (short) 4, true);
-        assertThat(message(given.when(lower))).startsWith("users, ACLs and quotas cannot be read");
+        assertThat(message(given.when(lower)))
+                .startsWith("users, ACLs and quotas are not supported");
 
         given.when(new RemoveAcls(List.of(AclFilter.ALL)));
         assertThat(given.when(lower)).isEqualTo(new Accepted());

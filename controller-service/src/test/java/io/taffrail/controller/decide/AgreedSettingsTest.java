@@ -50,7 +50,7 @@ class AgreedSettingsTest {
     void oneBrokerCannotHaveAMinimumOfItsOwn() {
         assertThat(message(set(ConfigResource.broker(1), "min.insync.replicas", "1")))
                 .isEqualTo(
-                        "min.insync.replicas must be the same on all brokers: set it for all of them, or for a topic");
+                        "min.insync.replicas must be the same on all brokers: set it cluster-wide, or on a topic");
         assertThat(set(ConfigResource.ALL_BROKERS, "min.insync.replicas", "2"))
                 .isEqualTo(new Accepted());
     }
@@ -87,7 +87,8 @@ class AgreedSettingsTest {
         set(ConfigResource.group("billing"), "consumer.session.timeout.ms", "50000");
         assertThat(message(level(4, true)))
                 .isEqualTo(
-                        "consumer.session.timeout.ms of group billing cannot be read below taffrail.rules 5: delete that setting first");
+                        "consumer.session.timeout.ms of group billing is not supported below taffrail.rules 5:"
+                                + " delete that setting first");
 
         given.when(
                 new AlterConfigs(

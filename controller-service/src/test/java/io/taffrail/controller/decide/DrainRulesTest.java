@@ -143,7 +143,7 @@ class DrainRulesTest {
         assertThat(refused.rejected().reason()).isEqualTo(Rejection.UNSUPPORTED_VERSION);
         assertThat(refused.rejected().message())
                 .contains("needs taffrail.rules 2")
-                .contains("the cluster is at 1");
+                .contains("the cluster is at level 1");
         assertThat(DrainRules.draining(given.image)).isEmpty();
 
         given.when(new UpdateFeature(FeatureRules.RULES, (short) 2, false));

@@ -198,7 +198,7 @@ class NodeRulesTest {
             assertThat(refused.rejected().reason()).isEqualTo(Rejection.UNSUPPORTED_VERSION);
             assertThat(refused.rejected().message())
                     .contains("node 1 supports taffrail.rules")
-                    .contains("the cluster is at " + FeatureRules.RULES_LEVEL_MAX);
+                    .contains("the cluster is at level " + FeatureRules.RULES_LEVEL_MAX);
         }
         given.when(new UpdateFeature(FeatureRules.RULES, (short) 1, true));
         assertThat(given.when(registration(null))).isInstanceOf(NodeAdmitted.class);

@@ -109,7 +109,7 @@ class TopicRulesTest {
         var refused = (Refused) given.when(topic("t", 1, 3, Map.of()));
         assertThat(refused.rejected().message())
                 .isEqualTo(
-                        "replication factor 3 is above the number of brokers, which is 2: lower it, or start more brokers");
+                        "replication factor 3 exceeds the number of brokers, 2: reduce it, or start more brokers");
     }
 
     @Test

@@ -39,7 +39,7 @@ class BoundedCloseTest {
                                     throw new IOException("no space left");
                                 },
                                 Duration.ofSeconds(10)))
-                .hasMessageContaining("log closed with a failure")
+                .hasMessageContaining("log failed to close")
                 .hasRootCauseMessage("no space left");
     }
 

@@ -136,7 +136,7 @@ class RatisMetadataLogTest {
         assertThat(logs.stream().map(l -> l.image().topic("orders").id()).distinct()).hasSize(1);
         Refused refused = (Refused) ask(follower, new CreateCluster());
         assertThat(refused.rejected().reason()).isEqualTo(Rejection.NOT_CONTROLLER);
-        assertThat(refused.rejected().message()).contains("ask controller");
+        assertThat(refused.rejected().message()).contains("send the request to controller");
 
         await().atMost(Duration.ofSeconds(10))
                 .untilAsserted(() ->

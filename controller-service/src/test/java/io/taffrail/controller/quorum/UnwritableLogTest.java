@@ -83,7 +83,7 @@ class UnwritableLogTest {
         try {
             log.close();
         } catch (IOException expected) {
-            assertThat(expected).hasMessageContaining("closed with a failure");
+            assertThat(expected).hasMessageContaining("failed to close");
         }
     }
 

@@ -262,8 +262,7 @@ class DoorsTest {
         }
         assertThat(Chart.notes(Chart.SMALL))
                 .contains(
-                        "clients outside of the cluster cannot connect",
-                        "There is no authentication");
+                        "clients outside the cluster cannot connect", "There is no authentication");
         assertThat(Chart.notes(Chart.EVERYTHING))
                 .contains("https://localhost:8080", "https://taffrail.example.org/");
     }

@@ -35,7 +35,7 @@ public record SchemaContent(
             ByteBuffer sum = ByteBuffer.wrap(hash.digest());
             return new UUID(sum.getLong(), sum.getLong());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has MD5", e);
+            throw new IllegalStateException("MD5 is not available", e);
         }
     }
 

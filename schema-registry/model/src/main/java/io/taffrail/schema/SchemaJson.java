@@ -55,7 +55,7 @@ final class SchemaJson {
         SchemaType type = SchemaType.parse(typeName);
         if (type == null) {
             throw new IllegalArgumentException(
-                    "schema type " + typeName + " of subject " + subject + " is not known here");
+                    "unknown schema type " + typeName + " of subject " + subject);
         }
         List<Reference> references = new ArrayList<>();
         for (JsonNode each : value.path("references")) {

@@ -71,7 +71,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         try {
             new TopicRequest(topic, partitions).send(httpUrl());
         } catch (IOException e) {
-            throw new UncheckedIOException("the embedded cluster does not answer", e);
+            throw new UncheckedIOException("the embedded cluster is not responding", e);
         }
     }
 

@@ -35,21 +35,24 @@ record EmbeddedOptions(
         requirePort("httpPort", httpPort);
         if (partitions < 1) {
             throw new IllegalArgumentException(
-                    "partitions = " + partitions + ": a topic has at least 1");
+                    "partitions = " + partitions + ": must be at least 1");
         }
         if (new HashSet<>(topics).size() < topics.size()) {
-            throw new IllegalArgumentException("topics = " + topics + ": name each only once");
+            throw new IllegalArgumentException(
+                    "topics = " + topics + ": list each topic only once");
         }
         if (brokerProperties.containsKey(PARTITIONS)) {
             throw new IllegalArgumentException(
-                    "brokerProperties has " + PARTITIONS + ": say it with partitions");
+                    "brokerProperties contains "
+                            + PARTITIONS
+                            + ": use the partitions attribute instead");
         }
     }
 
     private static void requirePort(String option, int port) {
         if (port < 0 || port > PORT_MAX) {
             throw new IllegalArgumentException(
-                    "%s = %d: a port is 1 to %d, and 0 takes a free one"
+                    "%s = %d: use a port from 1 to %d, or 0 for any free port"
                             .formatted(option, port, PORT_MAX));
         }
     }
@@ -76,7 +79,7 @@ record EmbeddedOptions(
             int equals = line.indexOf('=');
             if (equals < 1) {
                 throw new IllegalArgumentException(
-                        "brokerProperties has '" + line + "': write each as name=value");
+                        "brokerProperties contains '" + line + "': use name=value");
             }
             properties.put(line.substring(0, equals).strip(), line.substring(equals + 1).strip());
         }

@@ -80,7 +80,7 @@ final class NodeClassPath {
                             .getLocation()
                             .toURI());
         } catch (URISyntaxException e) {
-            throw new IllegalStateException("the folder of the embedded cluster has no path", e);
+            throw new IllegalStateException("the directory of the embedded cluster has no path", e);
         }
     }
 

@@ -30,7 +30,7 @@ final class NodeJdk {
             Path home = Path.of(chosen);
             if (version(home) < REQUIRED) {
                 throw new IllegalStateException(
-                        "%s=%s is not a JDK %d or later: set it to the folder of one"
+                        "%s=%s is not a JDK %d or later: set it to the home directory of one"
                                 .formatted(VARIABLE, chosen, REQUIRED));
             }
             return home;
@@ -38,8 +38,8 @@ final class NodeJdk {
         int version = version(ofTests);
         if (version < REQUIRED) {
             throw new IllegalStateException(
-                    ("it needs a JDK %d or later, and the tests run on Java %d (%s): run them on a"
-                                    + " newer one, or set %s to the folder of one")
+                    ("it requires JDK %d or later, but the tests run on Java %d (%s): use a newer JDK, or set %s"
+                                    + " to the home directory of one")
                             .formatted(REQUIRED, version, ofTests, VARIABLE));
         }
         return ofTests;

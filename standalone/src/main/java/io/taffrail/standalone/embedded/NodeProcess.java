@@ -148,8 +148,7 @@ final class NodeProcess {
 
     private static IOException ended(Exception cause) {
         return new IOException(
-                "the process of the embedded cluster has ended: the standard error of the tests has"
-                        + " the reason",
+                "the embedded cluster's process has exited: see the tests' standard error for the reason",
                 cause);
     }
 }

@@ -70,8 +70,8 @@ public final class TaffrailExtension
         EmbeddedCluster cluster = running;
         if (cluster == null) {
             throw new IllegalStateException(
-                    "the embedded cluster runs from before the first test of the class until after"
-                            + " the last: with @RegisterExtension, make the field static");
+                    "the embedded cluster runs for the whole test class: with @RegisterExtension, make the field"
+                            + " static");
         }
         return cluster;
     }

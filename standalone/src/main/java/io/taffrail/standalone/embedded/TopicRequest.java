@@ -29,7 +29,7 @@ record TopicRequest(String topic, int partitions) {
         Matcher id = CLUSTER_ID.matcher(ask(clusters, null).text);
         Answer answer = id.find() ? ask(clusters + "/" + id.group(1) + "/topics", json()) : null;
         if (answer == null || answer.status >= 300) {
-            String reason = answer == null ? "the cluster tells no id" : answer.text;
+            String reason = answer == null ? "the cluster did not return its id" : answer.text;
             throw new IllegalStateException("topic " + topic + " could not be created: " + reason);
         }
     }

@@ -26,8 +26,8 @@ class NodeJdkTest {
         Path older = jdk("21.0.9");
 
         assertThatThrownBy(() -> NodeJdk.home(null, older))
-                .hasMessageContaining("needs a JDK 25 or later, and the tests run on Java 21")
-                .hasMessageContaining("set TAFFRAIL_JAVA_HOME to the folder of one");
+                .hasMessageContaining("requires JDK 25 or later, but the tests run on Java 21")
+                .hasMessageContaining("set TAFFRAIL_JAVA_HOME to the home directory of one");
     }
 
     @Test
@@ -37,8 +37,7 @@ class NodeJdkTest {
         assertThat(NodeJdk.home(newer.toString(), jdk("17.0.15"))).isEqualTo(newer);
         assertThatThrownBy(() -> NodeJdk.home("/no/jdk", newer))
                 .hasMessage(
-                        "TAFFRAIL_JAVA_HOME=/no/jdk is not a JDK 25 or later: set it to the folder"
-                                + " of one");
+                        "TAFFRAIL_JAVA_HOME=/no/jdk is not a JDK 25 or later: set it to the home directory of one");
     }
 
     private Path jdk(String version) throws IOException {

@@ -192,7 +192,7 @@ class CommandPageTest {
                 .isEqualTo("{\"n\":30}\n");
         assertThat(run("sql", "select count(*) as n from asked", "--from", "end"))
                 .isEqualTo("n\n0\n");
-        assertThat(run("sql", "drop view asked")).contains("only statements that read");
+        assertThat(run("sql", "drop view asked")).contains("only read-only statements");
     }
 
     @Test

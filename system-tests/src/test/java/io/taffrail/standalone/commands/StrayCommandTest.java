@@ -121,9 +121,10 @@ class StrayCommandTest {
         String copy = path("to-keep");
 
         assertThat(as("viewer", "stray", "list")).contains(copy);
-        assertThat(as("viewer", "stray", "remove", "1", copy)).contains("may not ALTER");
+        assertThat(as("viewer", "stray", "remove", "1", copy))
+                .contains("is not authorized to ALTER");
         assertThat(as("viewer", "stray", "adopt", "1", copy, "--topic", "t", "-p", "0"))
-                .contains("may not ALTER");
+                .contains("is not authorized to ALTER");
         assertThat(logs.resolve("to-keep")).exists();
     }
 

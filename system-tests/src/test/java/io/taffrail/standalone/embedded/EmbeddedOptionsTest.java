@@ -44,15 +44,15 @@ class EmbeddedOptionsTest {
     @Test
     void whatCannotBeIsRefusedByName() {
         assertThatThrownBy(() -> options(WithHalfASetting.class))
-                .hasMessageContaining("'log.retention.ms': write each as name=value");
+                .hasMessageContaining("'log.retention.ms': use name=value");
         assertThatThrownBy(() -> options(WithATopicTwice.class))
                 .hasMessageContaining("topics = [a, a]");
         assertThatThrownBy(() -> options(WithoutPartitions.class))
                 .hasMessageContaining("partitions = 0");
         assertThatThrownBy(() -> options(WithPartitionsTwice.class))
-                .hasMessageContaining("say it with partitions");
+                .hasMessageContaining("use the partitions attribute");
         assertThatThrownBy(() -> options(WithoutSuchAPort.class))
-                .hasMessage("httpPort = 70000: a port is 1 to 65535, and 0 takes a free one");
+                .hasMessage("httpPort = 70000: use a port from 1 to 65535, or 0 for any free port");
     }
 
     @Test

@@ -101,7 +101,7 @@ class RegisteredClusterTest {
 
         assertThatThrownBy(() -> EmbeddedCluster.start(atPort(taken)))
                 .hasMessage(
-                        "port %d is taken: stop what listens there, or choose another with httpPort"
+                        "port %d is in use: stop the process that uses it, or choose another with httpPort"
                                 .formatted(taken));
     }
 

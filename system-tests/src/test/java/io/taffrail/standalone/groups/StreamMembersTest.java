@@ -142,7 +142,7 @@ class StreamMembersTest {
             socket.next("error");
             socket.next("error");
             socket.send(frame.formatted(0, 7));
-            assertThat(socket.next("error")).contains("offset 4 of failing-0 has failed");
+            assertThat(socket.next("error")).contains("offset 4 of failing-0 failed");
         }
         await().atMost(SOON).until(() -> members("failing") == 0);
         assertThat(committed("failing")).isEqualTo(4);

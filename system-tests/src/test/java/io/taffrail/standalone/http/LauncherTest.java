@@ -46,7 +46,7 @@ class LauncherTest {
         String[] options = {"--data", data, "--http-port", "" + http, "--kafka-port", "" + kafka};
         Process first = up("first.log", options);
         assertThat(post(http, "kept")).contains("\"offset\":0");
-        assertThat(refused(options)).contains("another node is running with the data in " + data);
+        assertThat(refused(options)).contains("another node is using the data in " + data);
         first.destroy();
         assertThat(first.waitFor(30, TimeUnit.SECONDS)).isTrue();
 

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 final class KafkaTables {
 
     private static final String NOTHING =
-            "Accepted for compatibility with Kafka; it has no effect, since ";
+            "Accepted for compatibility with Kafka; it has no effect, because ";
 
     private static final String AT_START = " Read at the start only.";
 

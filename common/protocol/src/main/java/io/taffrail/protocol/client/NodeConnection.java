@@ -120,7 +120,7 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
         try {
             proof = security.signIn(config.clientId());
         } catch (SaslException e) {
-            fail("could not be authenticated with", e);
+            fail("failed the authentication handshake", e);
             return;
         }
         if (proof == null) {

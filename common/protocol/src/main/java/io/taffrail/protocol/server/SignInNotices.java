@@ -36,7 +36,7 @@ final class SignInNotices {
         observer.onSignInRefused();
         if (refused.isDue()) {
             LOG.warn(
-                    "rejected a client at {} on listener {} (mechanism {}): {}{}",
+                    "rejected a client at {} on listener {} (using {}): {}{}",
                     host,
                     listener,
                     printable(how),

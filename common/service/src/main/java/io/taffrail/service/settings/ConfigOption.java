@@ -29,7 +29,7 @@ public record ConfigOption(@Nullable Path file, List<String> others) {
             } else if (i + 1 < arguments.length) {
                 file = Path.of(arguments[++i]);
             } else {
-                throw new IllegalArgumentException(NAME + " needs a file after it");
+                throw new IllegalArgumentException(NAME + " requires a file name");
             }
         }
         return new ConfigOption(file, List.copyOf(others));

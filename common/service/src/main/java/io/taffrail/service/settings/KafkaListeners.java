@@ -65,7 +65,7 @@ record KafkaListeners(
         Given named = byName == null ? settings.get(OWN_PROTOCOL) : byName;
         if (named != null && own == null && !bound.isEmpty()) {
             throw named.refused(
-                    "%s %s is that of none of the listeners: they are %s"
+                    "%s %s does not match any listener: the listeners are %s"
                             .formatted(named.name(), named.value(), bound));
         }
         bound.remove(own);
@@ -133,7 +133,8 @@ record KafkaListeners(
         Matcher parts = FORM.matcher(text);
         if (!parts.matches() || Integer.parseInt(parts.group(3)) > 65_535) {
             throw list.refused(
-                    "%s has '%s', which is not a listener: write NAME://host:port, as in PLAINTEXT://localhost:9092"
+                    ("%s contains the invalid listener '%s': use NAME://host:port, for example"
+                                    + " PLAINTEXT://localhost:9092")
                             .formatted(list.name(), text));
         }
         String name = parts.group(1).toUpperCase(Locale.ROOT);

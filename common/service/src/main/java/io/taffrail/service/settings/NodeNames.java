@@ -122,7 +122,7 @@ final class NodeNames {
     private String remedy(String name) {
         String remedy = SettingsReview.remedy(name);
         return service == Service.GATEWAY || remedy == null
-                ? "it is for brokers and controllers, and this is a gateway"
+                ? "it applies to brokers and controllers, but this is a gateway"
                 : remedy;
     }
 
@@ -150,7 +150,7 @@ final class NodeNames {
         }
         if (!id.value().matches("\\d{1,3}")) {
             throw id.refused(
-                    "%s %s is not the id of a broker: use 0 to %d"
+                    "%s %s is not a valid broker id: use 0 to %d"
                             .formatted(id.name(), id.value(), NodeRole.FIRST_GATEWAY_ID - 1));
         }
         target.put(id, property, id.value());
@@ -191,7 +191,7 @@ final class NodeNames {
 
     private void logs(Given from, List<String> folders) {
         if (folders.isEmpty() || folders.getFirst().isBlank()) {
-            throw from.refused(from.name() + " is empty: name a folder");
+            throw from.refused(from.name() + " is empty: specify a directory");
         }
         for (int i = 0; i < folders.size(); i++) {
             Path folder = folder(folders.get(i));

@@ -42,12 +42,12 @@ final class SettingsFile {
             if (!Files.isDirectory(file)) {
                 return Files.readAllBytes(file);
             }
-            why = "is a folder: name the file in it";
+            why = "is a directory: specify a file";
         } catch (NoSuchFileException e) {
-            why = "does not exist: check the name after --config";
+            why = "does not exist: check the path after --config";
         } catch (AccessDeniedException e) {
             why =
-                    "cannot be read by the user %s: change its owner or its mode"
+                    "cannot be read by user %s: change its owner or permissions"
                             .formatted(System.getProperty("user.name"));
         } catch (IOException e) {
             why = "cannot be read: " + e.getMessage();
@@ -110,10 +110,11 @@ final class SettingsFile {
             properties.load(new StringReader(text));
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException(
-                    where + "this is not text in UTF-8: save the file in that encoding", e);
+                    where + "invalid UTF-8: save the file in that encoding", e);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    where + "\\u needs four digits after it: write a backslash as \\\\", e);
+                    where + "\\u must be followed by four hex digits: write a backslash as \\\\",
+                    e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -123,7 +124,7 @@ final class SettingsFile {
         boolean isSetting = !name.isEmpty() && (!value.isEmpty() || text.matches("(?s).*[=:].*"));
         if (!isSetting) {
             throw new IllegalArgumentException(
-                    where + "'" + text.strip() + "' is not a setting: write name=value");
+                    where + "'" + text.strip() + "' is not a setting: use name=value");
         }
         return new Given(name, value, place, number);
     }

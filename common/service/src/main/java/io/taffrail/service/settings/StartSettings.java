@@ -43,11 +43,11 @@ public final class StartSettings {
         this.sources =
                 List.of(
                         new OriginTrackedMapPropertySource(
-                                "settings in variables", translate(variables), true),
+                                "settings from environment variables", translate(variables), true),
                         new OriginTrackedMapPropertySource(
-                                "settings that secure the node", translate(secured), true),
+                                "security settings", translate(secured), true),
                         new OriginTrackedMapPropertySource(
-                                "settings in the file", translate(file), true));
+                                "settings from the file", translate(file), true));
     }
 
     /**
@@ -143,8 +143,8 @@ public final class StartSettings {
     private static String replaced(Given setting, Given before) {
         ConfigKey key = BrokerConfigs.find(setting.name());
         return key != null && key.isSecret()
-                ? "replaces that of line %d: remove one of them".formatted(before.line())
-                : "%s replaces the %s of line %d: remove one of them"
+                ? "overrides line %d: remove one of them".formatted(before.line())
+                : "%s overrides %s on line %d: remove one of them"
                         .formatted(setting.value(), before.value(), before.line());
     }
 
@@ -173,7 +173,7 @@ public final class StartSettings {
         if (key.isSecret() && setting.place().startsWith("--")) {
             notes.add(
                     setting,
-                    "can be read by every user of this machine, in its list of processes: put it into the file of --config");
+                    "is visible to every user of this machine in the process list: move it to the --config file");
         }
         if (!key.use().hasEffect() && setting.line() > 0) {
             notes.isNotNeeded(setting);

@@ -26,7 +26,7 @@ public final class DataFolder {
             long freeMb = Files.getFileStore(existing(folder)).getUsableSpace() >> 20;
             if (freeMb < START_MB) {
                 throw new IllegalArgumentException(
-                        "the disk of %s is full (%d MB are free, and a start needs %d): free some space, or %s"
+                        "the disk of %s is full (%d MB free, %d MB required to start): free some space, or %s"
                                 .formatted(folder, freeMb, START_MB, remedy));
             }
         } catch (IOException e) {
@@ -55,9 +55,9 @@ public final class DataFolder {
                 return;
             }
         } catch (AccessDeniedException e) {
-            reason = "the user " + System.getProperty("user.name") + " may not write there";
+            reason = "user " + System.getProperty("user.name") + " has no write permission";
         } catch (FileSystemException e) {
-            reason = e.getReason() == null ? "it cannot be made" : e.getReason();
+            reason = e.getReason() == null ? "it cannot be created" : e.getReason();
             if (reason.startsWith("No space")) {
                 // A broker on a full disk starts and serves what it has.
                 return;
@@ -66,7 +66,7 @@ public final class DataFolder {
             reason = String.valueOf(e.getMessage());
         }
         throw new IllegalArgumentException(
-                "no data can be kept in " + folder + " (" + reason + "): " + remedy);
+                "cannot store data in " + folder + " (" + reason + "): " + remedy);
     }
 
     /** The folder, or what there is of the way to it. */

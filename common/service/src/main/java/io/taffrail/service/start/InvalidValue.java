@@ -15,11 +15,11 @@ final class InvalidValue {
 
     private static final Map<Class<?>, String> EXPECTED =
             Map.of(
-                    Integer.class, "is not a whole number",
-                    Long.class, "is not a whole number",
+                    Integer.class, "is not an integer",
+                    Long.class, "is not an integer",
                     Boolean.class, "is not true or false",
-                    Duration.class, "is not a duration: write one as 500ms, 30s or 5m",
-                    DataSize.class, "is not a size: write one as 64KB or 10MB");
+                    Duration.class, "is not a duration: use a value such as 500ms, 30s or 5m",
+                    DataSize.class, "is not a size: use a value such as 64KB or 10MB");
 
     private InvalidValue() {}
 

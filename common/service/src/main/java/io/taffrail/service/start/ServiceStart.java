@@ -138,7 +138,7 @@ public final class ServiceStart {
     public static IllegalArgumentException endAsMisunderstood(
             IllegalArgumentException failure, String command) {
         System.err.println("taffrail: " + failure.getMessage());
-        System.err.println("  `taffrail " + command + " --help` lists what it takes");
+        System.err.println("  run `taffrail " + command + " --help` for the options");
         Runtime.getRuntime().halt(2);
         return failure;
     }
@@ -166,7 +166,7 @@ public final class ServiceStart {
         }
         System.err.println("taffrail: cannot start: " + StartFailure.reason(failure));
         if (StartFailure.isBug(failure)) {
-            LOG.error("this is a bug of Taffrail", failure);
+            LOG.error("this is a bug in Taffrail", failure);
         }
         // What has started already keeps nothing that a crash would lose, and its farewell would
         // bury the reason.

@@ -67,12 +67,11 @@ public final class StartFailure {
         if (cause instanceof SQLException sql && sql.getErrorCode() == DATABASE_IN_USE) {
             Matcher file = QUOTED_FILE.matcher(message);
             return (file.find() ? "the data in " + file.group(1) : "the database")
-                    + " is in use by another process: stop that one, or give this one a folder of"
-                    + " its own";
+                    + " is in use by another process: stop that process, or give this node its own directory";
         }
         Matcher taken = TAKEN_PORT.matcher(message);
         if (taken.matches()) {
-            return "port %s is taken: stop what listens there, or choose another with server.port"
+            return "port %s is in use: stop the process that uses it, or choose another with server.port"
                     .formatted(taken.group(1));
         }
         if (cause instanceof UnreadableMetadata) {

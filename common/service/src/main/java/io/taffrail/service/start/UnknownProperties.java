@@ -84,12 +84,12 @@ final class UnknownProperties {
     private static String warning(
             OriginTrackedMapPropertySource source, String name, List<String> known) {
         String meant = NearestName.of(name, known);
-        return "%s: %s is not a setting, and has no effect: %s"
+        return "%s: %s is not a known setting and has no effect: %s"
                 .formatted(
                         source.getOrigin(name),
                         name,
                         meant == null
-                                ? "docs/SETTINGS.md lists them all"
+                                ? "see docs/SETTINGS.md for all settings"
                                 : "did you mean " + meant + "?");
     }
 }

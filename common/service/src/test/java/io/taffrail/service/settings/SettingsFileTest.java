@@ -45,16 +45,16 @@ class SettingsFileTest {
     void aCommentMayBeInAnotherEncodingAndASettingMayNot() {
         assertThat(parse("# Größe\na=b".getBytes(StandardCharsets.ISO_8859_1))).hasSize(1);
         assertThatThrownBy(() -> parse("a=b\nc=ß".getBytes(StandardCharsets.ISO_8859_1)))
-                .hasMessage("f, line 2: this is not text in UTF-8: save the file in that encoding");
+                .hasMessage("f, line 2: invalid UTF-8: save the file in that encoding");
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "[broker]|f, line 2: '[broker]' is not a setting: write name=value",
-                "=6|f, line 2: '=6' is not a setting: write name=value",
-                "a=\\users|f, line 2: \\u needs four digits after it: write a backslash as \\\\"
+                "[broker]|f, line 2: '[broker]' is not a setting: use name=value",
+                "=6|f, line 2: '=6' is not a setting: use name=value",
+                "a=\\users|f, line 2: \\u must be followed by four hex digits: write a backslash as \\\\"
             })
     void aLineThatCannotBeReadIsNamed(String line, String message) {
         assertThatThrownBy(() -> parse(("a=b\n" + line).getBytes(StandardCharsets.UTF_8)))
@@ -66,10 +66,10 @@ class SettingsFileTest {
         Path missing = directory.resolve("missing");
         assertThatThrownBy(() -> SettingsFile.read(missing))
                 .hasMessage(
-                        "the settings file %s does not exist: check the name after --config",
+                        "the settings file %s does not exist: check the path after --config",
                         missing);
         Path folder = Files.createDirectory(directory.resolve("folder"));
-        assertThatThrownBy(() -> SettingsFile.read(folder)).hasMessageContaining("is a folder");
+        assertThatThrownBy(() -> SettingsFile.read(folder)).hasMessageContaining("is a directory");
     }
 
     private static List<Given> parse(byte[] bytes) {

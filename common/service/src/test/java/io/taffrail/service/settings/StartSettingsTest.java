@@ -77,8 +77,8 @@ class StartSettingsTest {
                 .containsExactly(
                         file
                                 + ", lines 18, 19: share.coordinator.state.topic.replication.factor,"
-                                + " share.coordinator.state.topic.min.isr have no effect: there are"
-                                + " consumer groups, and no share groups or streams groups");
+                                + " share.coordinator.state.topic.min.isr have no effect: share groups and streams groups are"
+                                + " not supported; use consumer groups");
         assertThat(settings.remarks())
                 .singleElement()
                 .asString()
@@ -134,11 +134,12 @@ class StartSettingsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "log.retention.hours=soon|log.retention.hours soon is not a whole number",
-                "log.segment.bytes=512|log.segment.bytes 512 is below 1048576: raise it",
-                "node.id=1001|node.id 1001 is not the id of a broker: use 0 to 999",
+                "log.retention.hours=soon|log.retention.hours soon is not an integer",
+                "log.segment.bytes=512|log.segment.bytes 512 is below the minimum of 1048576",
+                "node.id=1001|node.id 1001 is not a valid broker id: use 0 to 999",
                 "sasl.enabled.mechanisms=GSSAPI|sasl.enabled.mechanisms GSSAPI is not one of PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER",
-                "listeners=9092|listeners has '9092', which is not a listener: write NAME://host:port, as in PLAINTEXT://localhost:9092"
+                "listeners=9092|listeners contains the invalid listener '9092': use NAME://host:port, for"
+                        + " example PLAINTEXT://localhost:9092"
             })
     void aValueThatCannotHoldStopsTheStartWithItsLine(String line, String message)
             throws IOException {
@@ -189,9 +190,7 @@ class StartSettingsTest {
                         read(Service.ALL, "ssl.key.password=first\nssl.key.password=second\n")
                                 .warnings())
                 .containsExactly(
-                        file
-                                + ", line 2: ssl.key.password replaces that of line 1: remove one of"
-                                + " them");
+                        file + ", line 2: ssl.key.password overrides line 1: remove one of them");
     }
 
     @Test
@@ -205,8 +204,8 @@ class StartSettingsTest {
 
         assertThat(settings.warnings())
                 .containsExactly(
-                        "--set: ssl.key.password can be read by every user of this machine, in its"
-                                + " list of processes: put it into the file of --config");
+                        "--set: ssl.key.password is visible to every user of this machine in the process list: move"
+                                + " it to the --config file");
     }
 
     @Test
@@ -223,8 +222,7 @@ class StartSettingsTest {
                                 .warnings())
                 .containsExactly(
                         file
-                                + ", line 4: log.retention.hours 168 replaces the 24 of line 3: remove"
-                                + " one of them",
+                                + ", line 4: log.retention.hours 168 overrides 24 on line 3: remove one of them",
                         file
                                 + ", line 1: num.partitons is not a known Taffrail or Kafka setting and has no effect: did you"
                                 + " mean num.partitions?",
@@ -306,7 +304,7 @@ class StartSettingsTest {
         assertThat(settings.warnings())
                 .singleElement()
                 .asString()
-                .startsWith("KAFKA_NUM_PARTITONS: num.partitons is not a setting")
+                .startsWith("KAFKA_NUM_PARTITONS: num.partitons is not a known")
                 .endsWith("did you mean num.partitions?");
     }
 

@@ -34,8 +34,7 @@ class StartFailureTest {
                 .isEqualTo("cannot listen on 127.0.0.1:9092: choose another");
         assertThat(reason(new IllegalStateException("Port 8083 is already in use")))
                 .isEqualTo(
-                        "port 8083 is taken: stop what listens there, or choose another with"
-                                + " server.port");
+                        "port 8083 is in use: stop the process that uses it, or choose another with server.port");
     }
 
     @Test
@@ -59,8 +58,8 @@ class StartFailureTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "taffrail.metrics.partitions-max|many|is not a whole number",
-                "taffrail.metrics.partitions-max|-1|is negative: 0 gives sums only",
+                "taffrail.metrics.partitions-max|many|is not an integer",
+                "taffrail.metrics.partitions-max|-1|is negative: use 0 for totals only",
             })
     void aValueThatSpringCannotBindIsNamedWithWhatWouldDo(String name, String value, String why) {
         var binder = new Binder(new MapConfigurationPropertySource(Map.of(name, value)));
@@ -84,7 +83,7 @@ class StartFailureTest {
         Path file = Files.writeString(directory.resolve("file"), "");
         assertThatThrownBy(() -> DataFolder.require(file.resolve("data"), "choose another"))
                 .hasMessage(
-                        "no data can be kept in "
+                        "cannot store data in "
                                 + file.resolve("data")
                                 + " ("
                                 + file

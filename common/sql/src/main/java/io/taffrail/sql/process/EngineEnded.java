@@ -5,6 +5,6 @@ public final class EngineEnded extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     EngineEnded(Throwable cause) {
-        super("the engine ended: run the statement again, or with taffrail sql", cause);
+        super("the SQL engine exited: run the statement again, or use taffrail sql", cause);
     }
 }

@@ -100,7 +100,7 @@ final class EngineJvm {
             }
         } catch (IOException e) {
             throw new SqlFailure(
-                    "SQL runs in a process of its own, and none could be started (%s): run the statement with taffrail sql"
+                    "cannot start the SQL engine process (%s): run the statement with taffrail sql"
                             .formatted(e.getMessage()),
                     e);
         }
@@ -118,7 +118,8 @@ final class EngineJvm {
         ClassLoader loader = EngineJvm.class.getClassLoader();
         if (loader.getResource(ENGINE) == null) {
             throw new SqlFailure(
-                    "this node answers no SQL, since it comes without DuckDB, as nodes of tests do: run the statement with taffrail sql");
+                    "this node does not support SQL, because it is built without DuckDB, like embedded test"
+                            + " nodes: run the statement with taffrail sql");
         }
         Set<Path> places = new LinkedHashSet<>();
         for (String each : CLASSES) {

@@ -46,7 +46,7 @@ public final class EngineMain {
      */
     public static void main(String[] arguments) throws Exception {
         Thread.setDefaultUncaughtExceptionHandler((_, failure) -> {
-            System.getLogger("taffrail.sql").log(Level.ERROR, "the engine failed", failure);
+            System.getLogger("taffrail.sql").log(Level.ERROR, "the SQL engine failed", failure);
             Runtime.getRuntime().halt(EXIT_BROKEN);
         });
         var out = new WireWriter(new FileOutputStream(FileDescriptor.out));
@@ -106,7 +106,7 @@ public final class EngineMain {
         try {
             return answers.take();
         } catch (InterruptedException e) {
-            throw new IllegalStateException("nothing interrupts a statement here", e);
+            throw new IllegalStateException("unexpected interrupt of a statement", e);
         }
     }
 

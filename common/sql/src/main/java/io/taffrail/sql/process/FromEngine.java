@@ -106,7 +106,9 @@ sealed interface FromEngine {
                                     in.flag(),
                                     in.list(in::text)));
             case 'f' -> new Failed(in.text());
-            default -> throw new IOException("no message of an engine begins with " + (int) kind);
+            default ->
+                    throw new IOException(
+                            "unknown message type " + (int) kind + " from the SQL engine");
         };
     }
 }

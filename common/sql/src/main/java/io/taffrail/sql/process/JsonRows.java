@@ -73,7 +73,7 @@ final class JsonRows implements ResultSink {
         List<String> all = new ArrayList<>(notes);
         if (isTooLarge) {
             all.add(
-                    "the rows take more than %d MB: select fewer columns, or parts of their values"
+                    "the result exceeds %d MB: select fewer columns, or parts of their values"
                             .formatted(BYTES_MAX >> 20));
         }
         return new JsonAnswer(columns, rows.toByteArray(), hasMore, all);

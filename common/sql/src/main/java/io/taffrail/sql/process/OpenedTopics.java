@@ -61,7 +61,8 @@ final class OpenedTopics implements AutoCloseable {
         long bytes = records.stream().mapToLong(TopicRecord::bytes).sum();
         if (bytes > ToEngine.BYTES_MAX) {
             throw new SqlFailure(
-                    "the topic has a record of about %d MB, which is too large here: run the statement with taffrail sql"
+                    ("the topic has a record of about %d MB, which is too large for the gateway: run the"
+                                    + " statement with taffrail sql")
                             .formatted(bytes >> 20));
         }
         return new ToEngine.Records(records);

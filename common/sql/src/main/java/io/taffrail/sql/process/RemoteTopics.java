@@ -33,7 +33,7 @@ final class RemoteTopics implements Topics {
         private static final long serialVersionUID = 1L;
 
         Refusal() {
-            super("the records are refused", null, false, false);
+            super("the request for records was rejected", null, false, false);
         }
     }
 

@@ -61,7 +61,9 @@ sealed interface ToEngine {
             case 'R' -> new Records(in.list(() -> record(in)));
             case 'D' -> new Done();
             case 'X' -> new Refused();
-            default -> throw new IOException("no message to an engine begins with " + (int) kind);
+            default ->
+                    throw new IOException(
+                            "unknown message type " + (int) kind + " for the SQL engine");
         };
     }
 

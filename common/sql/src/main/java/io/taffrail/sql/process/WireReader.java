@@ -53,7 +53,7 @@ final class WireReader {
     private void take(int bytes) throws IOException {
         if (bytes < 0 || bytes > left) {
             throw new IOException(
-                    "a part of a message has %d bytes, and %d are left of the %d that one may have"
+                    "a message part has %d bytes, but only %d remain of the limit of %d"
                             .formatted(bytes, left, bytesMax));
         }
         left -= bytes;
@@ -82,7 +82,7 @@ final class WireReader {
         take(length);
         byte[] bytes = in.readNBytes(length);
         if (bytes.length < length) {
-            throw new EOFException("a message broke off");
+            throw new EOFException("a message is truncated");
         }
         return bytes;
     }
@@ -90,7 +90,7 @@ final class WireReader {
     byte[] bytes() throws IOException {
         byte[] bytes = bytesOrNull();
         if (bytes == null) {
-            throw new IOException("a message lacks a part");
+            throw new IOException("a message is missing a part");
         }
         return bytes;
     }

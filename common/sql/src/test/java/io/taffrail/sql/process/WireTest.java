@@ -35,12 +35,13 @@ class WireTest {
         byte[] tooLong = NAMES.clone();
         // The length of the first name.
         tooLong[5] = 0x7f;
-        assertThatThrownBy(() -> read(tooLong)).hasMessageContaining("one may have");
+        assertThatThrownBy(() -> read(tooLong)).hasMessageContaining("remain of the limit");
         assertThatThrownBy(() -> read(new byte[] {'S', -1, -1, -1, -2}))
-                .hasMessageContaining("one may have");
+                .hasMessageContaining("remain of the limit");
         assertThatThrownBy(() -> read(new byte[] {'S', -1, -1, -1, -1}))
-                .hasMessageContaining("lacks a part");
-        assertThatThrownBy(() -> read(new byte[] {'?'})).hasMessageContaining("begins with 63");
+                .hasMessageContaining("is missing a part");
+        assertThatThrownBy(() -> read(new byte[] {'?'}))
+                .hasMessageContaining("unknown message type 63");
     }
 
     @Test

@@ -159,7 +159,7 @@ class ImportPlanTest {
             value = {
                 "{\"name\":\"orders\",~\"partitions\":1}|line 2: Topic orders has 2 partitions and cannot be reduced to 1",
                 "{\"name\":\"orders\",~\"replicas\":3}|line 2: The replication factor of topic orders is 1",
-                "{\"name\":\"new\",\"settings\":{~\"retention.ms\":\"a week\"}}|line 2: retention.ms a week is not a whole number",
+                "{\"name\":\"new\",\"settings\":{~\"retention.ms\":\"a week\"}}|line 2: retention.ms a week is not an integer",
                 "{\"name\":\"new\",\"settings\":{~\"retention\":\"1\"}}|line 2: retention is not a topic setting",
                 "{\"name\":\"new\",~\"settings\":{\"min.compaction.lag.ms\":\"9\",\"max.compaction.lag.ms\":\"8\"}}|line 2: min.compaction.lag.ms 9 is above",
                 "{~\"name\":\"a/b\"}|line 2: topic name 'a/b' has an illegal character",

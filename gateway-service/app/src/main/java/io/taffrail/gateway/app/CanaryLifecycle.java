@@ -54,7 +54,7 @@ final class CanaryLifecycle implements SmartLifecycle {
                         "canary",
                         MAILBOX_LIMIT,
                         clock,
-                        failure -> LOG.error("a round of the canary failed", failure));
+                        failure -> LOG.error("a canary round failed", failure));
         var canary =
                 new Canary(
                         new CanaryRecords(
@@ -105,12 +105,12 @@ final class CanaryLifecycle implements SmartLifecycle {
             this.came =
                     Timer.builder("taffrail.canary")
                             .description(
-                                    "From writing the canary's record with acks=all to reading it")
+                                    "Time from writing the canary record with acks=all to reading it")
                             .serviceLevelObjectives(Buckets.REQUESTS)
                             .register(registry);
             this.lost =
                     Counter.builder("taffrail.unavailability.seconds")
-                            .description("Time in which no record of the canary came through")
+                            .description("Time during which no canary record was delivered")
                             .register(registry);
         }
 

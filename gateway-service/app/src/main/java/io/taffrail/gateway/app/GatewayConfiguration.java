@@ -271,12 +271,12 @@ public class GatewayConfiguration {
      * inconsistent, so the process ends and another gateway takes over its shards.
      */
     private static void halt(Throwable failure) {
-        LOG.error("the coordinators met a bug; this gateway stops", failure);
+        LOG.error("unexpected error in the coordinators; shutting down this gateway", failure);
         OwnProcess.endBroken();
     }
 
     /** The gateway keeps no other state that a failed task could have broken, so it serves on. */
     private static void log(Throwable failure) {
-        LOG.error("a task of the gateway failed", failure);
+        LOG.error("a gateway task failed", failure);
     }
 }

@@ -118,7 +118,7 @@ public final class GatewayLifecycle implements SmartLifecycle {
     }
 
     private void failed(Throwable failure) {
-        LOG.error("a task of the link to the controller failed", failure);
+        LOG.error("a task of the controller connection failed", failure);
     }
 
     /** Whether the gateway is registered and knows the cluster. */

@@ -31,61 +31,61 @@ final class GatewayMeters {
                 .description("Open WebSockets")
                 .register(meters);
         Gauge.builder("taffrail.websocket.sessions.max", sockets, OpenSockets::max)
-                .description("WebSockets that may be open")
+                .description("Maximum number of WebSockets")
                 .register(meters);
         FunctionCounter.builder("taffrail.websocket.refused", sockets, OpenSockets::refused)
-                .description("WebSockets that were refused")
+                .description("Rejected WebSockets")
                 .register(meters);
         for (CloseReason reason : CloseReason.values()) {
             FunctionCounter.builder(
                             "taffrail.websocket.closed", sockets, s -> s.closedCount(reason))
-                    .description("WebSockets that the gateway has closed")
+                    .description("WebSockets closed by the gateway")
                     .tag("reason", reason.name().toLowerCase(Locale.ROOT))
                     .register(meters);
         }
         Gauge.builder("taffrail.gateway.spool", httpStreams.spool(), Spool::size)
-                .description("Output of sockets and streams that waits for its clients")
+                .description("Unsent output buffered for sockets and streams")
                 .baseUnit("bytes")
                 .register(meters);
         Gauge.builder("taffrail.websocket.unread", sockets, OpenSockets::unreadBytes)
-                .description("Frames that wait for their clients")
+                .description("Frames queued for clients")
                 .baseUnit("bytes")
                 .register(meters);
         Gauge.builder("taffrail.http.streams", httpStreams, HttpStreams::count)
                 .description("Open streams of server-sent events and NDJSON")
                 .register(meters);
         Gauge.builder("taffrail.http.streams.max", httpStreams, HttpStreams::max)
-                .description("Streams that may be open")
+                .description("Maximum number of streams")
                 .register(meters);
         FunctionCounter.builder("taffrail.http.streams.refused", httpStreams, HttpStreams::refused)
-                .description("Streams that were refused")
+                .description("Rejected streams")
                 .register(meters);
         Gauge.builder(
                         "taffrail.gateway.shared.fetches",
                         subscriptions.fetches(),
                         SharedFetches::size)
-                .description("Partitions that are streamed")
+                .description("Partitions being streamed")
                 .register(meters);
         Gauge.builder("taffrail.gateway.feeds", subscriptions.fetches(), SharedFetches::keptBytes)
-                .description("Memory of records for subscribers that are slightly behind")
+                .description("Memory of records buffered for subscribers that are slightly behind")
                 .baseUnit("bytes")
                 .register(meters);
         Gauge.builder("taffrail.gateway.consumers", pulls, PullConsumers::count)
-                .description("Consumer instances that are asked for records over HTTP")
+                .description("REST consumer instances")
                 .register(meters);
         Gauge.builder("taffrail.gateway.consumers.max", pulls, PullConsumers::countMax)
-                .description("Consumer instances that may exist")
+                .description("Maximum number of REST consumer instances")
                 .register(meters);
         FunctionCounter.builder(
                         "taffrail.gateway.consumers.refused", pulls, PullConsumers::refusedCount)
-                .description("Consumer instances that were refused")
+                .description("Rejected REST consumer instances")
                 .register(meters);
         Gauge.builder("taffrail.gateway.consumers.memory", pulls, PullConsumers::takenBytes)
-                .description("Memory of polls that are being answered")
+                .description("Memory used by poll responses in progress")
                 .baseUnit("bytes")
                 .register(meters);
         Gauge.builder("taffrail.gateway.produce.buffer", producer, BatchingProducer::bufferedBytes)
-                .description("Memory that unacknowledged records take")
+                .description("Memory used by unacknowledged records")
                 .baseUnit("bytes")
                 .register(meters);
     }

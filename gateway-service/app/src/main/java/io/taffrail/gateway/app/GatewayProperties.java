@@ -33,69 +33,72 @@ import org.springframework.util.unit.DataSize;
  * The settings of a gateway, under {@code taffrail.gateway}. The HTTP port and address are Spring's
  * {@code server.port} (8080) and {@code server.address} (loopback).
  *
- * @param nodeId this gateway's id in the cluster, from 1000; each gateway has its own
- * @param controllers every controller, as host:port; not used where a controller shares the process
- * @param advertisedHost the host name at which other nodes reach this gateway; by default the
- *     address that it listens on
- * @param kafkaPort the port for Kafka clients, 9094; 0 takes a free port, -1 opens none, and then
- *     the gateway coordinates no groups; not used where a broker shares the process
- * @param kafkaHost the address to listen on for Kafka clients; by default that of HTTP
- * @param kafkaAdvertisedPort the port that is advertised to Kafka clients; 0 for the one that it
- *     listens on
- * @param furtherListeners further listeners, each {@code NAME://host:port}, for Kafka clients that
- *     use another host name; with the same listener names as on the brokers
- * @param furtherAdvertised the advertised addresses of the further listeners, in the same form; by
- *     default the addresses that they listen on
- * @param rack the rack of the gateway, or nothing
- * @param heartbeat how often the gateway sends a heartbeat to the controller; at least 50 ms; below
- *     the controller's session timeout by a factor of 3 or more
- * @param bodyBytesMax the largest HTTP body and the longest NDJSON line, 1 KB..1 GB
- * @param requestBytesMax the memory of HTTP bodies that arrive and of pages that leave, in all;
- *     from 1 MB; half as much as the heap, if not given; above it requests wait, and then get 503
- * @param produceBufferBytes the memory of records that are not acknowledged yet, in all; from 1 MB;
- *     64 MB, or an eighth of a smaller heap, if not given; above it producers get 503 at once
+ * @param nodeId the gateway's node id, 1000 or higher; unique for each gateway
+ * @param controllers all controllers, as host:port; ignored if a controller runs in the same
+ *     process
+ * @param advertisedHost the host name at which other nodes reach this gateway; defaults to the
+ *     listening address
+ * @param kafkaPort the port for Kafka clients, 9094; 0 picks a free port; -1 opens none, and the
+ *     gateway then coordinates no groups; ignored if a broker runs in the same process
+ * @param kafkaHost the address to listen on for Kafka clients; defaults to the HTTP address
+ * @param kafkaAdvertisedPort the port advertised to Kafka clients; 0 for the listening port
+ * @param furtherListeners additional listeners, each {@code NAME://host:port}, for Kafka clients
+ *     that use another host name; use the same listener names as on the brokers
+ * @param furtherAdvertised the advertised addresses of the additional listeners, in the same form;
+ *     defaults to their listening addresses
+ * @param rack the gateway's rack, if any
+ * @param heartbeat how often the gateway sends a heartbeat to the controller; at least 50 ms, and
+ *     at most a third of the controller's session timeout
+ * @param bodyBytesMax the maximum size of an HTTP body or an NDJSON line, 1 KB to 1 GB
+ * @param requestBytesMax the total memory for incoming HTTP bodies and outgoing pages; at least 1
+ *     MB; defaults to half the heap size; above it, requests wait and then receive 503
+ * @param produceBufferBytes the total memory for unacknowledged records; at least 1 MB; defaults to
+ *     64 MB or an eighth of the heap, whichever is smaller; above it, producers receive 503
+ *     immediately
  * @param requestTimeout how long a leader may wait for its followers
- * @param deliveryTimeout how long a record is tried before its sender gets an error
- * @param topicCreationTimeout how long a topic that is created by use may take to get its leaders
- * @param fetchBytes what one fetch may bring, 64 KB..64 MB; larger ones cost fewer round trips and
- *     more memory per partition that is streamed
- * @param fetchWait how long a fetch waits at the end of a partition; clients see no difference
- * @param ringBytes the batches of each streamed partition that are kept for subscribers that are
- *     slightly behind; subscribers further behind read by themselves
+ * @param deliveryTimeout how long a write is retried before the client receives an error
+ * @param topicCreationTimeout how long to wait for the leaders of an automatically created topic
+ * @param fetchBytes the maximum size of a fetch, 64 KB to 64 MB; larger values need fewer round
+ *     trips but more memory per streamed partition
+ * @param fetchWait how long a fetch waits at the end of a partition; not visible to clients
+ * @param ringBytes the size of each streamed partition's buffer for subscribers that are slightly
+ *     behind; subscribers that are further behind fetch separately
  * @param indexDir the directory for scratch files of table indexes, idempotency indexes and unsent
  *     output that outgrow their share of the heap; the temporary directory by default
  * @param indexBytesMax the limit for the indexes of all tables, separately for all idempotency
  *     keys, and separately for the unsent output of sockets and streams; about 45 bytes per key,
  *     and 75 while an index grows; 0 keeps them on the heap
- * @param socketsMax WebSockets at a time; above it 429. As many as the heap has room for, if not
- *     given; above that 503
- * @param streamsMax streams of server-sent events and NDJSON at a time, in the same way
+ * @param socketsMax the maximum number of open WebSockets; above it, clients receive 429. By
+ *     default the limit is derived from the heap, and clients above it receive 503
+ * @param streamsMax the maximum number of open server-sent event and NDJSON streams; behaves like
+ *     the WebSocket limit
  * @param socketMessageBytesMax the largest message that a WebSocket client may send
- * @param subscriptionsMax subscriptions on one WebSocket
- * @param ping how often a silent WebSocket gets a ping
- * @param silenceMax how long a WebSocket may be silent before it is closed; three pings by default
- * @param consumersMax instances of REST consumers at a time, by default as many as the heap has
- *     room for; above it 429
- * @param consumerBytesMax the records of all polls that are being answered, as they are sent; from
- *     1 MB, by default an eighth of the heap; above it polls get 503
- * @param consumerInstanceTimeout how long a REST consumer may be without a request before it is
- *     removed; from 1 s; Confluent's consumer.instance.timeout.ms
- * @param lagInterval how often the lags of groups are measured for metrics; from 1 s, since each
- *     time costs every broker two requests
- * @param lagPartitionsMax how many partitions that groups read have metrics of their own; above it
- *     metrics are by topic, because a scrape that is too long is lost
- * @param lagReadsMax how many records are read each time for their age
- * @param canary whether to write and read a record a second in {@code __canary}, to measure the
- *     latency and availability that users see; off by default, because it writes as long as the
- *     cluster runs
+ * @param subscriptionsMax the maximum number of subscriptions per WebSocket
+ * @param ping how often an idle WebSocket is pinged
+ * @param silenceMax how long a WebSocket may be unresponsive before it is closed; three ping
+ *     intervals by default
+ * @param consumersMax the maximum number of REST consumer instances, by default derived from the
+ *     heap; above it, clients receive 429
+ * @param consumerBytesMax the total memory for poll responses in progress, as encoded; at least 1
+ *     MB; defaults to an eighth of the heap; above it, polls receive 503
+ * @param consumerInstanceTimeout how long a REST consumer may be idle before it is removed; at
+ *     least 1 s; equivalent to Confluent's consumer.instance.timeout.ms
+ * @param lagInterval how often consumer lag is measured for metrics; at least 1 s, because each
+ *     measurement sends two requests to every broker
+ * @param lagPartitionsMax the maximum number of consumed partitions that get their own lag metrics;
+ *     above it, metrics are aggregated by topic, because an oversized scrape fails
+ * @param lagReadsMax the maximum number of records read per measurement to determine the lag in
+ *     seconds
+ * @param canary whether to write and read one record per second in {@code __canary}, to measure the
+ *     latency and availability that users see; off by default, because it writes continuously
  * @param allowedOrigins the origins of other pages that may use this gateway from a browser, such
  *     as {@code https://app.example.com}; {@code *} for all
- * @param connectUrl the addresses of Kafka Connect clusters whose connectors the dashboard shows,
- *     one worker of each, such as {@code http://connect:8083}; with a user where workers ask for
- *     one, {@code http://user:password@connect:8083}
- * @param signIn how HTTP clients say who they are
- * @param brokerProperties settings in Kafka's names that hold here where the cluster has none, such
- *     as {@code auto.create.topics.enable}
+ * @param connectUrl the Kafka Connect clusters whose connectors the dashboard shows, as one worker
+ *     URL each, such as {@code http://connect:8083}; if workers require authentication, {@code
+ *     http://user:password@connect:8083}
+ * @param signIn how HTTP clients authenticate
+ * @param brokerProperties Kafka broker settings that apply on this gateway unless the cluster sets
+ *     them, such as {@code auto.create.topics.enable}
  */
 @ConfigurationProperties("taffrail.gateway")
 public record GatewayProperties(
@@ -149,15 +152,15 @@ public record GatewayProperties(
     /**
      * How HTTP clients say who they are.
      *
-     * @param mode whether they are asked: {@code auto} when there is an authorizer, or always,
-     *     which is {@code required}; {@code optional} takes one who shows nothing for
-     *     User:ANONYMOUS, to whom ACLs apply as to others
-     * @param sessionMax how long a user stays signed in at the dashboard; from 1 min
-     * @param openIdIssuer the address of a provider of OpenID Connect, at which people can sign in
-     *     to the dashboard, such as {@code https://login.example.com/realms/main}
-     * @param openIdClient the id that this cluster has at the provider
-     * @param openIdSecretFile the file with the secret that belongs to it
-     * @param openIdUserClaim what of the provider's token is the user's name
+     * @param mode whether authentication is required: {@code auto} if there is an authorizer,
+     *     {@code required} always; {@code optional} treats clients without credentials as
+     *     User:ANONYMOUS, to which ACLs apply as usual
+     * @param sessionMax how long a dashboard session lasts; at least 1 min
+     * @param openIdIssuer the URL of an OpenID Connect provider for signing in to the dashboard,
+     *     such as {@code https://login.example.com/realms/main}
+     * @param openIdClient the client id of this cluster at the provider
+     * @param openIdSecretFile the file that contains the client secret
+     * @param openIdUserClaim the claim in the provider's token that contains the user name
      */
     public record SignIn(
             @DefaultValue("auto") SignInMode mode,
@@ -172,14 +175,14 @@ public record GatewayProperties(
                     sessionMax.toMinutes() >= 1,
                     "sign-in.session-max",
                     sessionMax,
-                    "below 1 min: raise it, or nobody stays signed in");
+                    "below 1 min: increase it, or sessions expire immediately");
             boolean isWhole =
                     openIdIssuer == null || openIdClient != null && openIdSecretFile != null;
             require(
                     isWhole,
                     "sign-in.open-id-issuer",
                     openIdIssuer,
-                    "useless alone: set open-id-client and open-id-secret-file beside it");
+                    "incomplete: also set open-id-client and open-id-secret-file");
         }
 
         /**
@@ -216,12 +219,12 @@ public record GatewayProperties(
                 nodeId >= NodeRole.FIRST_GATEWAY_ID,
                 "node-id",
                 nodeId,
-                "below " + NodeRole.FIRST_GATEWAY_ID + ", where brokers are: raise it");
+                "below " + NodeRole.FIRST_GATEWAY_ID + ", in the range of broker ids: increase it");
         require(
                 kafkaPort >= GatewayListenerConfig.NONE && kafkaPort <= PORT_MAX,
                 "kafka-port",
                 kafkaPort,
-                "not within -1 and " + PORT_MAX + ": choose a free one, or -1 for none");
+                "outside the range -1 to " + PORT_MAX + ": choose a free port, or -1 for none");
         requireBetween("body-bytes-max", bodyBytesMax, 1024, 1L << 30);
         if (requestBytesMax != null) {
             requireBetween("request-bytes-max", requestBytesMax, 1L << 20, 1L << 40);
@@ -236,17 +239,17 @@ public record GatewayProperties(
                 socketsMax == null || socketsMax >= 0,
                 "sockets-max",
                 socketsMax,
-                "below 0: raise it");
+                "below 0: increase it");
         require(
                 streamsMax == null || streamsMax >= 0,
                 "streams-max",
                 streamsMax,
-                "below 0: raise it");
+                "below 0: increase it");
         require(
                 consumersMax == null || consumersMax >= 0,
                 "consumers-max",
                 consumersMax,
-                "below 0: raise it");
+                "below 0: increase it");
         if (consumerBytesMax != null) {
             requireBetween("consumer-bytes-max", consumerBytesMax, 1L << 20, 1L << 40);
         }
@@ -254,29 +257,33 @@ public record GatewayProperties(
                 consumerInstanceTimeout.toMillis() >= 1_000,
                 "consumer-instance-timeout",
                 consumerInstanceTimeout,
-                "below 1 s: raise it, or consumers go between two polls");
+                "below 1 s: increase it, or consumers will expire between polls");
         require(
                 lagInterval.toMillis() >= 1_000,
                 "lag-interval",
                 lagInterval,
-                "below 1 s: raise it, or brokers do little else");
-        require(lagPartitionsMax >= 1, "lag-partitions-max", lagPartitionsMax, "below 1: raise it");
-        require(lagReadsMax >= 0, "lag-reads-max", lagReadsMax, "below 0: raise it");
+                "below 1 s: increase it, or the requests will overload the brokers");
+        require(
+                lagPartitionsMax >= 1,
+                "lag-partitions-max",
+                lagPartitionsMax,
+                "below 1: increase it");
+        require(lagReadsMax >= 0, "lag-reads-max", lagReadsMax, "below 0: increase it");
         require(
                 silenceMax.compareTo(ping) > 0,
                 "silence-max",
                 silenceMax,
-                "not above ping " + ping + ": raise it, or every socket is dropped");
+                "not above ping " + ping + ": increase it, or every socket will be dropped");
         require(
                 heartbeat.toMillis() >= 50,
                 "heartbeat",
                 heartbeat,
-                "below 50 ms: raise it, or the controller does nothing else");
+                "below 50 ms: increase it, or heartbeats will overload the controller");
     }
 
     private static void requireBetween(String name, DataSize value, long min, long max) {
         boolean isWithin = value.toBytes() >= min && value.toBytes() <= max;
-        require(isWithin, name, value, "not within " + min + " and " + max + " bytes");
+        require(isWithin, name, value, "outside the range " + min + " to " + max + " bytes");
     }
 
     private static void require(boolean holds, String name, @Nullable Object value, String why) {

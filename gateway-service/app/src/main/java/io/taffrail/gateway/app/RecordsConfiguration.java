@@ -112,7 +112,7 @@ class RecordsConfiguration {
     RecordsIn recordsIn(MeterRegistry meters) {
         return new RecordsIn(
                 Counter.builder("taffrail.http.records.in")
-                        .description("Records taken over HTTP")
+                        .description("Records accepted over HTTP")
                         .register(meters));
     }
 

@@ -42,7 +42,7 @@ class SchemasConfiguration {
                         "schema-registry",
                         MAILBOX_LIMIT,
                         time.clock(),
-                        failure -> LOG.error("a task of the schema registry failed", failure));
+                        failure -> LOG.error("a schema registry task failed", failure));
         var registry =
                 new Registry(
                         metadata,
@@ -57,7 +57,7 @@ class SchemasConfiguration {
                             return mark;
                         });
         Gauge.builder("taffrail.schemas", registry, each -> each.image().schemaCount())
-                .description("Versions of subjects that this gateway knows")
+                .description("Subject versions known to this gateway")
                 .register(meters);
         return registry;
     }

@@ -57,7 +57,7 @@ class SignInConfiguration {
                 Binder.get(environment).bind(ClusterSecret.SETTING, Path.class).orElse(null);
         Counter refused =
                 Counter.builder("taffrail.http.sign.in.refused")
-                        .description("Requests over HTTP with a wrong password, key or token")
+                        .description("HTTP requests with an invalid password, key or token")
                         .register(meters);
         return new SignIn(
                 properties

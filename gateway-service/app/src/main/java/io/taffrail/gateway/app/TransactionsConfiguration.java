@@ -55,7 +55,7 @@ class TransactionsConfiguration {
                         "atomic-writes",
                         MAILBOX_LIMIT,
                         time.clock(),
-                        failure -> LOG.error("a task of a transaction failed", failure)));
+                        failure -> LOG.error("a transaction task failed", failure)));
     }
 
     @Bean
@@ -68,7 +68,7 @@ class TransactionsConfiguration {
             MeterRegistry meters) {
         Timer committed =
                 Timer.builder("taffrail.http.transaction")
-                        .description("Transactions that were committed for HTTP clients")
+                        .description("Transactions committed for HTTP clients")
                         .serviceLevelObjectives(Buckets.REQUESTS)
                         .register(meters);
         return new TransactionPorts(
@@ -118,14 +118,14 @@ class TransactionsConfiguration {
                                                 IdempotencyTopic.NAME, TopicConfigs.RETENTION_MS),
                         config.keySpace());
         Gauge.builder("taffrail.idempotency.keys", shards, KeyShards::keyCount)
-                .description("Idempotency keys that this gateway has")
+                .description("Idempotency keys held by this gateway")
                 .register(meters);
         Gauge.builder("taffrail.idempotency.memory", shards, KeyShards::keyBytes)
-                .description("Memory that idempotency keys take")
+                .description("Memory used by idempotency keys")
                 .baseUnit("bytes")
                 .register(meters);
         Gauge.builder("taffrail.idempotency.memory.max", shards, KeyShards::keyBytesMax)
-                .description("Memory that idempotency keys may take")
+                .description("Memory limit for idempotency keys")
                 .baseUnit("bytes")
                 .register(meters);
         metadata.listen(shards::follow);
@@ -146,7 +146,8 @@ class TransactionsConfiguration {
             MeterRegistry meters) {
         Counter repeated =
                 Counter.builder("taffrail.http.repeated")
-                        .description("Requests that were carried out before under their key")
+                        .description(
+                                "Requests replayed because their idempotency key was already used")
                         .register(meters);
         var writes = new IdempotentWrites(ports, metadata, admin, own, others, config.nodeId());
         return new KeyedSender(

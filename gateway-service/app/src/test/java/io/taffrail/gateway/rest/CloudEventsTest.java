@@ -107,7 +107,7 @@ class CloudEventsTest {
         assertThat(http.post("/topics/bad/records", "x", "ce-id", "1").body())
                 .contains("specversion is missing");
         assertThat(postBinary("/topics/bad/records", "x", "ce-time", "noon").body())
-                .contains("time noon is not a time");
+                .contains("time noon is not an RFC 3339 timestamp");
         var avro =
                 http.post(
                         "/topics/bad/records", "x", "Content-Type", "application/cloudevents+avro");

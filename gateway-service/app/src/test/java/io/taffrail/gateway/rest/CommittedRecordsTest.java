@@ -114,7 +114,7 @@ class CommittedRecordsTest {
     void anOffsetWithoutACommittedRecordSaysWhatItMayBe() throws Exception {
         var hidden = http.get("/topics/mixed/partitions/0/records/6");
         assertThat(hidden.statusCode()).isEqualTo(404);
-        assertThat(hidden.body()).contains("offsets 0 to 7", "open or was aborted");
+        assertThat(hidden.body()).contains("offsets 0 to 7", "open or aborted transaction");
         assertThat(http.get("/topics/mixed/partitions/0/records/6?isolation=uncommitted").body())
                 .contains("\"value\":\"open\"");
         assertThat(http.get("/topics/mixed/partitions/0/offsets").body())
@@ -237,7 +237,7 @@ class CommittedRecordsTest {
 
         var undecided = put("new", "If-Match", "\"0-0\"");
         assertThat(undecided.statusCode()).as(undecided.body()).isEqualTo(409);
-        assertThat(undecided.body()).contains("prices-0 from offset 1 on", "try again");
+        assertThat(undecided.body()).contains("prices-0 from offset 1,", "retry");
         end("prices", 1, false);
         assertThat(put("new", "If-Match", "\"0-0\"").statusCode()).isEqualTo(200);
 

@@ -156,8 +156,8 @@ class PackedBodiesTest {
             quoteCharacter = '`',
             value = {
                 "{\"a\":1},|line 2, column 8: unexpected comma",
-                "{\"a\":NaN}|line 2, column 6: NaN is not a word of JSON",
-                "[|each line is a value by itself"
+                "{\"a\":NaN}|line 2, column 6: NaN is not a JSON literal",
+                "[|each line must be a complete value"
             })
     void aLineThatBeginsAsJsonMustBeJson(String line, String message) throws Exception {
         byte[] body = ("[INFO] 1 started\n" + line + "\n").getBytes(StandardCharsets.UTF_8);
@@ -201,7 +201,7 @@ class PackedBodiesTest {
         assertThat(http.post(path, "\u001e1\n\u001e{\n]", "Content-Type", type).body())
                 .contains("line 3, column 1");
         assertThat(http.post(path, "1\n2\n", "Content-Type", type).body())
-                .contains("no record separator");
+                .contains("does not start with a record separator");
     }
 
     @Test

@@ -179,7 +179,7 @@ class ProxyTest {
                 assertThat(answer.headers().firstValue("Retry-After")).as(path).isPresent();
                 assertThat(answer.body())
                         .contains("\"error_code\":50003")
-                        .contains("no controller has answered");
+                        .contains("no controller has responded");
             }
             assertThat(http.get("/topics/t/records").statusCode())
                     .as("our own door")

@@ -80,11 +80,12 @@ class SchemaDoorTest {
         addTopic("strict");
         var answer = http.post("/topics/strict/records", "{\"orderId\":\"x\"}");
         assertThat(answer.statusCode()).isEqualTo(422);
-        assertThat(answer.body()).contains("the value does not fit schema", "orderId is \\\"x\\\"");
+        assertThat(answer.body())
+                .contains("the value does not match schema", "orderId is \\\"x\\\"");
         assertThat(http.post("/topics/strict/records", "hello").body())
-                .contains("is \\\"hello\\\": give an object");
+                .contains("is \\\"hello\\\": expected an object");
         assertThat(http.post("/topics/strict/records", "{\"orderId\":").body())
-                .contains("not JSON at line 1");
+                .contains("not valid JSON at line 1");
 
         var lines =
                 http.post("/topics/strict/records", "{\"orderId\":2}\n7\n", "Content-Type", LINES);
@@ -112,7 +113,7 @@ class SchemaDoorTest {
         String path = "/topics/" + topic + "/records";
         assertThat(http.post(path, "{\"orderId\":1}").statusCode()).isEqualTo(201);
         assertThat(http.post(path, "{\"orderId\":\"x\"}").body())
-                .contains("\"status\":422", "the value does not fit schema " + id, "orderId");
+                .contains("\"status\":422", "the value does not match schema " + id, "orderId");
         assertThat(stored(topic, 0)).startsWith(0, 0, 0, 0, id);
         assertThat(http.records(topic)).contains("\"value\":{\"orderId\":1}");
         assertThat(http.get(path + "?search=/orderId=1").body()).contains("\"found\":1");
@@ -128,7 +129,7 @@ class SchemaDoorTest {
 
         record[4] = 99;
         assertThat(http.post("/topics/serialized/records", record).body())
-                .contains("begins with the id 99, which no schema has");
+                .contains("starts with the unknown schema id 99");
     }
 
     @Test
@@ -158,7 +159,7 @@ class SchemaDoorTest {
         http.post("/topics/odd/records", new byte[] {0, 0, 0, 0, (byte) id, 2, 9});
         assertThat(http.records("odd"))
                 .contains("\"value\":{\"base64\":\"")
-                .contains("\"decode_error\":\"value does not fit schema " + id);
+                .contains("\"decode_error\":\"value does not match schema " + id);
     }
 
     @Test
@@ -231,7 +232,8 @@ class SchemaDoorTest {
                 .isEqualTo(200);
         var refused = http.post("/transactions", records.formatted("{\"orderId\":true}"));
         assertThat(refused.statusCode()).isEqualTo(422);
-        assertThat(refused.body()).contains("record 0, and with it all others", "orderId is true");
+        assertThat(refused.body())
+                .contains("record 0 failed, and all others with it", "orderId is true");
         http.post("/topics/whole/records", "{\"orderId\":1}", "Idempotency-Key", "k");
         assertThat(stored("whole", 0)).containsExactly(0, 0, 0, 0, id, 2, 0);
         assertThat(http.records("whole"))

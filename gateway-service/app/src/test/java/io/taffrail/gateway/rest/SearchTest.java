@@ -197,7 +197,7 @@ class SearchTest {
         for (int offset : new int[] {1, 4}) {
             var missing = http.get(path + offset);
             assertThat(missing.statusCode()).isEqualTo(404);
-            assertThat(missing.body()).contains("the log has the offsets 2 to 3");
+            assertThat(missing.body()).contains("the log has offsets 2 to 3");
         }
         assertThat(http.get(path + "x").statusCode()).isEqualTo(400);
         assertThat(http.get("/topics/single/partitions/7/records/0").statusCode()).isEqualTo(404);
@@ -269,7 +269,7 @@ class SearchTest {
                 HttpResponse<String> refused = http.get(path, "Accept", accept);
                 assertThat(refused.statusCode()).as(accept).isEqualTo(503);
                 assertThat(refused.headers().firstValue("Retry-After")).isPresent();
-                assertThat(refused.body()).contains("32 searches are running");
+                assertThat(refused.body()).contains("the limit of 32 concurrent searches");
             }
         } finally {
             gateway.cluster().releaseFetches();

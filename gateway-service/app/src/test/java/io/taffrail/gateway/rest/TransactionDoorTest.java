@@ -98,7 +98,8 @@ class TransactionDoorTest {
                         "{\"records\":[{\"topic\":\"orders\",\"value\":1},{\"topic\":\"stock\",\"value\":1,\"partition\":9}]}");
 
         assertThat(answer.statusCode()).isEqualTo(404);
-        assertThat(answer.body()).contains("record 1, and with it all others", "no partition 9");
+        assertThat(answer.body())
+                .contains("record 1 failed, and all others with it", "no partition 9");
         assertThat(committed(ORDERS)).hasSize(before);
     }
 

@@ -141,7 +141,8 @@ class GroupSocketTest {
             probe.hear("assigned");
             probe.say(
                     "{\"type\":\"ack\",\"id\":\"s\",\"offsets\":[{\"topic\":\"foreign\",\"partition\":7,\"offset\":0}]}");
-            assertThat(probe.hear("error")).contains("foreign-7 is not assigned to this member");
+            assertThat(probe.hear("error"))
+                    .contains("foreign-7 is not currently assigned to this member");
         }
     }
 

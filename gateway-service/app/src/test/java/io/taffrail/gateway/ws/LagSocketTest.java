@@ -117,7 +117,7 @@ class LagSocketTest {
             probe.say("{\"type\":\"subscribe\",\"id\":\"b\",\"topics\":[\"bounded\"]}");
             probe.say("{\"type\":\"lag\",\"id\":\"c\",\"group\":\"bounded\"}");
             assertThat(probe.hear("error"))
-                    .contains("\"id\":\"c\"", "has 2 subscriptions, which is the limit");
+                    .contains("\"id\":\"c\"", "has reached its limit of 2 subscriptions");
             probe.say("{\"type\":\"subscribe\",\"id\":\"a\",\"topics\":[\"bounded\"]}");
             assertThat(probe.closeCode()).isEqualTo(CloseCode.DUPLICATE_ID);
         }

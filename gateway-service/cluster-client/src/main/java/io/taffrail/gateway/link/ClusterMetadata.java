@@ -21,8 +21,8 @@ public interface ClusterMetadata {
         return image.clusterId().isEmpty()
                 ? Answer.refused(
                         Rejection.NETWORK_EXCEPTION,
-                        "no controller has answered this gateway yet, so that it does not know the"
-                                + " cluster: see whether one runs at taffrail.gateway.controllers")
+                        "this gateway has no cluster metadata yet, because no controller has responded: check that"
+                                + " one is running at taffrail.gateway.controllers")
                 : Answer.of(image);
     }
 

@@ -51,7 +51,7 @@ abstract class MemoryTopics extends MemoryMetadata implements ClusterAdmin {
             return CompletableFuture.completedFuture(
                     Answer.refused(
                             Rejection.TOPIC_ALREADY_EXISTS,
-                            "topic " + topic.name() + " exists already"));
+                            "topic " + topic.name() + " already exists"));
         }
         if (!validateOnly) {
             int placed = topic.assignments().size();

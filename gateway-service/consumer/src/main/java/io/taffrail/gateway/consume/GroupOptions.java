@@ -23,8 +23,8 @@ public record GroupOptions(String group, boolean acknowledgesItself) {
     public static StartPosition checked(StartPosition from) {
         if (from instanceof StartPosition.Table) {
             throw new IllegalArgumentException(
-                    "a group continues at its committed offsets, so it cannot begin with a table:"
-                            + " leave out the group, or from=table");
+                    "a group resumes from its committed offsets and cannot start from a table: omit either group"
+                            + " or from=table");
         }
         return from;
     }
@@ -42,15 +42,15 @@ public record GroupOptions(String group, boolean acknowledgesItself) {
         if (group.isEmpty()) {
             if (!ack.isEmpty()) {
                 throw new IllegalArgumentException(
-                        "ack '" + ack + "' is an option for a group: name the group with group");
+                        "ack '" + ack + "' requires a group: set the group parameter");
             }
             return null;
         }
         if (!partitions.isEmpty()) {
             throw new IllegalArgumentException(
-                    "the group assigns the partitions: leave out partitions "
+                    "the group assigns the partitions: omit either partitions "
                             + partitions
-                            + ", or the group "
+                            + " or group "
                             + group);
         }
         return switch (ack) {
@@ -58,7 +58,7 @@ public record GroupOptions(String group, boolean acknowledgesItself) {
             case "manual" -> new GroupOptions(group, true);
             default ->
                     throw new IllegalArgumentException(
-                            "ack '" + ack + "' is not known: use auto or manual");
+                            "unknown ack '" + ack + "': use auto or manual");
         };
     }
 }

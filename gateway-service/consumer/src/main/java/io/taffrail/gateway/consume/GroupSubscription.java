@@ -227,7 +227,7 @@ public final class GroupSubscription {
                                                                 + partition
                                                                 + " has not been written yet (the next is "
                                                                 + end
-                                                                + "): give the offset of the last processed record"))));
+                                                                + "): specify the offset of the last processed record"))));
     }
 
     private CompletableFuture<Answer<Committed>> commit(List<Mark> marks) {

@@ -159,8 +159,8 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
         return new Rejected(
                 Rejection.ILLEGAL_GENERATION,
                 partition
-                        + " is not assigned to this member now, so its offset was not committed;"
-                        + " its next owner receives the uncommitted records");
+                        + " is not currently assigned to this member, so its offset was not committed; its next owner"
+                        + " receives the uncommitted records");
     }
 
     @Override

@@ -146,7 +146,7 @@ final class MemberCommits {
                                 Rejection.ILLEGAL_GENERATION,
                                 "the topic of "
                                         + mark.lease().partition
-                                        + " was deleted and created again, and offset "
+                                        + " was deleted and recreated, and offset "
                                         + mark.offset()
                                         + " has not been read from the new one: poll before you commit");
             }
@@ -218,7 +218,7 @@ final class MemberCommits {
                                         + (mark.offset() - 1)
                                         + " of "
                                         + mark.lease().partition
-                                        + " is committed already, so the transaction was not run: seek to it to process it again");
+                                        + " is already committed, so the transaction was not run: seek to it to process it again");
             }
         }
         if (objection != null) {

@@ -296,7 +296,7 @@ final class MemberPartitions {
                                 + (lease.failed - 1)
                                 + " of "
                                 + lease.partition
-                                + " has failed, so no later offset is committed: repeat it, or acknowledge that offset to skip it")
+                                + " failed, so no later offset is committed: retry it, or acknowledge that offset to skip it")
                 : null;
     }
 

@@ -102,7 +102,7 @@ public final class PullConsumer {
                                     + name
                                     + " of group "
                                     + group
-                                    + " was made by another user: make one of your own"));
+                                    + " belongs to another user: create your own"));
         }
         caller = sender;
         right = new ReadRight(sender, right.topics(), group);
@@ -155,8 +155,7 @@ public final class PullConsumer {
                     Reason.STATE,
                     "consumer "
                             + name
-                            + " has assignments, which exclude a subscription: DELETE its"
-                            + " subscription first");
+                            + " has manual assignments and cannot also subscribe: DELETE its subscription first");
         }
     }
 
@@ -201,7 +200,7 @@ public final class PullConsumer {
                     Reason.STATE,
                     "consumer "
                             + name
-                            + " has a subscription, which excludes assignments: DELETE it first");
+                            + " has a subscription and cannot also have manual assignments: DELETE the subscription first");
         }
         require(partitions.stream().map(TopicPartition::topic).distinct().toList());
         if (source != null) {
@@ -270,7 +269,7 @@ public final class PullConsumer {
                     Reason.STATE,
                     "consumer "
                             + name
-                            + " reads nothing yet: POST its subscription or its assignments");
+                            + " has no subscription or assignments: POST one of them first");
         }
         return now;
     }
@@ -339,9 +338,8 @@ public final class PullConsumer {
                             + offsets.keySet()
                             + " are assigned to consumer "
                             + name
-                            + ", which has "
-                            + reading().assignment()
-                            + " now");
+                            + ", whose current assignment is "
+                            + reading().assignment());
         }
         reading().seek(offsets);
     }

@@ -83,10 +83,9 @@ public final class PullConsumers {
             refusedCount.incrementAndGet();
             throw PullRefused.of(
                     Reason.TOO_MANY,
-                    "this gateway has "
+                    "this gateway has reached its limit of "
                             + limits.instancesMax()
-                            + " consumer instances, which is all it may have: delete some, give it"
-                            + " a larger heap (TAFFRAIL_HEAP), or raise"
+                            + " consumer instances: delete some, increase its heap (TAFFRAIL_HEAP), or increase"
                             + " taffrail.gateway.consumers-max");
         }
         var consumer = new PullConsumer(services, owner, group, given, options, budget);
@@ -102,7 +101,11 @@ public final class PullConsumers {
     public static PullRefused exists(String group, String name) {
         return PullRefused.of(
                 Reason.EXISTS,
-                "group " + group + " has a consumer instance " + name + " already: choose another");
+                "group "
+                        + group
+                        + " already has a consumer instance "
+                        + name
+                        + ": choose another name");
     }
 
     /** Whether this gateway has the consumer. */
@@ -156,11 +159,11 @@ public final class PullConsumers {
                         + group
                         + " has no consumer instance "
                         + name
-                        + ": POST /consumers/"
+                        + ": create one with POST /consumers/"
                         + group
-                        + " makes one; one that is not used for "
+                        + "; an instance expires after "
                         + limits.idleMs() / 1000
-                        + " s goes by itself");
+                        + " s without use");
     }
 
     /** Ends those that were not used for too long; called about once a second. */

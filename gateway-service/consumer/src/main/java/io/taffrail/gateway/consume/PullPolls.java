@@ -84,7 +84,7 @@ final class PullPolls {
             throws InterruptedException {
         if (!turn.tryLock(timeoutMs + TURN_MS, TimeUnit.MILLISECONDS)) {
             throw PullRefused.of(
-                    Reason.BUSY, "another poll of consumer " + name + " has not ended yet");
+                    Reason.BUSY, "another poll of consumer " + name + " is still in progress");
         }
         try {
             PullSource from = source.get();
@@ -109,13 +109,13 @@ final class PullPolls {
                     Reason.STATE,
                     "batch "
                             + retry
-                            + " cannot be given: the last one was "
+                            + " is not available: the last batch was "
                             + number
                             + ", so retry="
                             + number
-                            + " gives that again and retry="
+                            + " returns it again and retry="
                             + (number + 1)
-                            + " the next");
+                            + " returns the next");
         }
     }
 
@@ -220,8 +220,7 @@ final class PullPolls {
         if (isAtEnd && gathering.isOverBudget()) {
             throw PullRefused.of(
                     Reason.BUSY,
-                    "the polls that are being answered take all memory there is for them: try"
-                            + " again, ask for fewer max_bytes, or raise"
+                    "the memory for poll responses is exhausted: retry, reduce max_bytes, or increase"
                             + " taffrail.gateway.consumer-bytes-max");
         }
     }

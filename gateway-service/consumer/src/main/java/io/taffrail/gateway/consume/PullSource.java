@@ -121,10 +121,9 @@ final class PullSource implements Transport {
                         PullRefused.Reason.STATE,
                         "group "
                                 + group
-                                + " has no offset of "
+                                + " has no valid offset for "
                                 + open.stream().map(lease -> lease.partition).toList()
-                                + " that is still there, and auto.offset.reset is none:"
-                                + " POST positions, or choose earliest or latest");
+                                + ", and auto.offset.reset is none: POST positions, or use earliest or latest");
     }
 
     /** What it reads now, in order. A member's start position is committed before it is listed. */

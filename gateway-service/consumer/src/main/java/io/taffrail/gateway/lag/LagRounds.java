@@ -59,7 +59,7 @@ public final class LagRounds {
             round().whenComplete((_, failure) -> {
                 isUnderWay.set(false);
                 if (failure != null) {
-                    LOG.error("lags could not be measured", failure);
+                    LOG.error("consumer lag could not be measured", failure);
                 }
             });
         }

@@ -56,9 +56,8 @@ public final class LagSeries {
         boolean isCut = !isEach || !areAllGroups;
         if (isCut && !hasWarned) {
             LOG.warn(
-                    "there are more than lag-partitions-max {} partitions or groups to measure:"
-                            + " metrics are by topic, and of the first {} groups only; raise it for"
-                            + " more",
+                    "the number of partitions or groups exceeds lag-partitions-max {}: lag metrics are"
+                            + " aggregated by topic and cover only the first {} groups; increase the limit for more detail",
                     partitionsMax,
                     partitionsMax);
         }
@@ -99,13 +98,13 @@ public final class LagSeries {
         Tags tags = Tags.of("group", group.group(), "topic", topic, "partition", partition);
         table.gauge(
                 "taffrail.group.lag.records",
-                "Records that the group has not read; all that there are when it never committed",
+                "Records that the group has not consumed; all records if it has never committed",
                 tags,
                 records);
         if (seconds != null) {
             table.gauge(
                     "taffrail.group.lag.seconds",
-                    "Age of the first record that the group has not read; 0 when there is none",
+                    "Age of the oldest record that the group has not consumed; 0 if there is none",
                     tags,
                     seconds);
         }
@@ -118,12 +117,12 @@ public final class LagSeries {
         Tags tags = Tags.of("consumergroup", group.group(), "topic", topic, "partition", partition);
         table.gauge(
                 "kafka.consumergroup.current.offset",
-                "Offset that the group has committed",
+                "Committed offset of the group",
                 tags,
                 lag.committed());
         table.gauge(
                 "kafka.consumergroup.lag",
-                "Records behind what the group has committed",
+                "Records after the group's committed offset",
                 tags,
                 lag.records());
     }
@@ -136,12 +135,12 @@ public final class LagSeries {
         Tags tags = Tags.of("consumergroup", group.group(), "topic", topic);
         table.gauge(
                 "kafka.consumergroup.current.offset.sum",
-                "Sum of the offsets that the group has committed in the topic",
+                "Sum of the group's committed offsets in the topic",
                 tags,
                 committed.stream().map(Lag::committed).mapToLong(Objects::requireNonNull).sum());
         table.gauge(
                 "kafka.consumergroup.lag.sum",
-                "Records of the topic behind what the group has committed",
+                "Records in the topic after the group's committed offsets",
                 tags,
                 records(committed));
     }

@@ -70,9 +70,9 @@ public final class LagWatch {
                     new Seen.Nothing(
                             new Rejected(
                                     Rejection.THROTTLING_QUOTA_EXCEEDED,
-                                    GROUPS_MAX
-                                            + " groups are watched on this gateway, which is the"
-                                            + " limit: try another one, or later")));
+                                    "this gateway has reached its limit of "
+                                            + GROUPS_MAX
+                                            + " watched groups: use another gateway, or retry later")));
             return watcher;
         }
         watchers.add(watcher);
@@ -111,7 +111,7 @@ public final class LagWatch {
                     .whenComplete((_, failure) -> {
                         isUnderWay.set(false);
                         if (failure != null) {
-                            LOG.error("the lags that clients watch could not be measured", failure);
+                            LOG.error("the lag of watched groups could not be measured", failure);
                         } else {
                             begin(watchers.stream().filter(one -> isNew(one, served)).toList());
                         }
@@ -180,9 +180,9 @@ public final class LagWatch {
                                     Rejection.INVALID_REQUEST,
                                     "there are "
                                             + given.value().size()
-                                            + " groups, and all can be watched up to "
+                                            + " groups, but watching all groups is limited to "
                                             + GROUPS_MAX
-                                            + ": watch those that matter, each by its name");
+                                            + ": watch individual groups by name");
         };
     }
 

@@ -124,7 +124,8 @@ public final class Search implements AutoCloseable {
         return failure == null && snapshot != null && !snapshot.isIntact()
                 ? new Rejected(
                         Rejection.LEADER_NOT_AVAILABLE,
-                        "the listing may be incomplete, because the gateway has no memory for the keys that changed meanwhile or a log was truncated: retry")
+                        "the listing may be incomplete, because the gateway has no memory for the keys that changed"
+                                + " during it, or a log was truncated: retry")
                 : failure;
     }
 

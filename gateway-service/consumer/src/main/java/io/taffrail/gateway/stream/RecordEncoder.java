@@ -178,7 +178,7 @@ public final class RecordEncoder {
             } else if (format.isNumber()) {
                 decodeError = of.name() + " does not have " + format.numberBytes() + " bytes";
             } else if (format.needsSchema()) {
-                decodeError = of.name() + " has no schema that is known";
+                decodeError = of.name() + " has no known schema";
             }
         }
     }
@@ -210,7 +210,7 @@ public final class RecordEncoder {
             base64(bytes, from, to);
             decodeError =
                     of.name()
-                            + " does not fit schema "
+                            + " does not match schema "
                             + of.decoder().schemaId()
                             + ": "
                             + e.getMessage();

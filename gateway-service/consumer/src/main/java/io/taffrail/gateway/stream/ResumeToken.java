@@ -81,7 +81,7 @@ public record ResumeToken(Map<TopicPartition, Long> nextOffsets, Map<String, Str
                                 + topic
                                 + "@"
                                 + topicIds.get(topic)
-                                + ", which was deleted and created again as "
+                                + ", which was deleted and recreated as "
                                 + topic
                                 + "@"
                                 + shortId(now.id())
@@ -128,8 +128,7 @@ public record ResumeToken(Map<TopicPartition, Long> nextOffsets, Map<String, Str
         return new IllegalArgumentException(
                 "'"
                         + text
-                        + "' is not a resume token: write topic:partition=offset[,partition=offset]"
-                        + "[;topic:..]");
+                        + "' is not a resume token: use topic:partition=offset[,partition=offset][;topic:..]");
     }
 
     @Override

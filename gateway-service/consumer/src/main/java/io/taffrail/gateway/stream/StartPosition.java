@@ -83,11 +83,10 @@ public sealed interface StartPosition {
             return new At(token, !token.topicIds().isEmpty());
         }
         throw new IllegalArgumentException(
-                "from '"
+                "invalid from '"
                         + text
-                        + "' is not understood: use earliest, latest, table, -100 (the last 100), a"
-                        + " time such as 2026-11-20T10:00:00Z or in ms since 1970, a duration such as"
-                        + " 10m, or a resume token");
+                        + "': use earliest, latest, table, -100 (the last 100), a time such as 2026-11-20T10:00:00Z or"
+                        + " in ms since the epoch, a duration such as 10m, or a resume token");
     }
 
     private static @Nullable StartPosition parseTime(String text, long nowMs) {

@@ -44,11 +44,10 @@ public sealed interface StopPosition {
             case StartPosition.At at -> new At(at.token());
             case null, default ->
                     throw new IllegalArgumentException(
-                            "to '"
+                            "invalid to '"
                                     + text
-                                    + "' is not understood: use a time such as"
-                                    + " 2026-11-20T10:00:00Z or in ms since 1970, a duration such"
-                                    + " as 10m for ten minutes ago, a resume token, or latest");
+                                    + "': use a time such as 2026-11-20T10:00:00Z or in ms since the epoch, a duration such as 10m"
+                                    + " for ten minutes ago, a resume token, or latest");
         };
     }
 

@@ -78,7 +78,7 @@ public final class Subscriptions {
                                     + name
                                     + " has no partition "
                                     + partition
-                                    + ": it has 0 to "
+                                    + ": use a partition from 0 to "
                                     + (topic.partitions().size() - 1));
                 }
                 partitions.add(new TopicPartition(name, partition));
@@ -103,8 +103,8 @@ public final class Subscriptions {
         return from instanceof StartPosition.Table
                 ? Answer.refused(
                         Rejection.INVALID_REQUEST,
-                        "from=table begins a new stream or socket: for a page of the table ask"
-                                + " GET /topics/{topic}/table")
+                        "from=table applies only to a new stream or socket: for a page of the table, use GET"
+                                + " /topics/{topic}/table")
                 : positions(isolation).resolve(from, partitions);
     }
 

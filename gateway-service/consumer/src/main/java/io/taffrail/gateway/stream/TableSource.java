@@ -14,7 +14,7 @@ public interface TableSource {
     /** Of a gateway without tables. */
     TableSource NONE =
             (partitions, isolation) ->
-                    Answer.refused(Rejection.INVALID_REQUEST, "there are no tables here");
+                    Answer.refused(Rejection.INVALID_REQUEST, "tables are not available here");
 
     /** The tables with everything that was written before the call. Waits for it. */
     Answer<Map<TopicPartition, TablePart>> open(

@@ -102,7 +102,7 @@ public final class TableReader {
                 return CompletableFuture.completedFuture(
                         Answer.refused(
                                 Rejection.LEADER_NOT_AVAILABLE,
-                                "the record changes faster than it can be read: try again"));
+                                "the record is changing faster than it can be read: retry"));
             }
             UUID topicId = tables.topicId(topic);
             return tables.now(partitions, atLeast, isolation)

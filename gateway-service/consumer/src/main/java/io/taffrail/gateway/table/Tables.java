@@ -154,7 +154,7 @@ public final class Tables implements TableSource, AutoCloseable {
                 Rejection.INVALID_RECORD,
                 "topic "
                         + topic
-                        + " is not compacted, so it is no table: set cleanup.policy=compact on it");
+                        + " is not compacted, so it cannot be read as a table: set cleanup.policy=compact on it");
     }
 
     private Answer<TopicTable> tableOf(Name name) {
@@ -203,7 +203,7 @@ public final class Tables implements TableSource, AutoCloseable {
     }
 
     private static void end(TopicTable table) {
-        table.fail(new Rejected(Rejection.LEADER_NOT_AVAILABLE, "the table was closed: try again"));
+        table.fail(new Rejected(Rejection.LEADER_NOT_AVAILABLE, "the table was closed: retry"));
     }
 
     /** Forgets a table that does not fit the log, which may have lost records. */
@@ -272,9 +272,9 @@ public final class Tables implements TableSource, AutoCloseable {
 
         @Override
         public String bound() {
-            return "the tables of this gateway may take "
+            return "the tables of this gateway are limited to "
                     + memory.bytesMax()
-                    + " bytes, about 50 for each key: "
+                    + " bytes, about 50 per key: "
                     + space.remedy();
         }
 

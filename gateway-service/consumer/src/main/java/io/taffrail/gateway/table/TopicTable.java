@@ -147,7 +147,7 @@ final class TopicTable {
                         + keys
                         + " keys, and "
                         + room.bound()
-                        + ". A stream with from=earliest has no such bound");
+                        + ". A stream with from=earliest has no such limit");
     }
 
     private boolean hasRoom(long bytes) {
@@ -276,7 +276,7 @@ final class TopicTable {
         var late =
                 new Rejected(
                         Rejection.REQUEST_TIMED_OUT,
-                        "the leaders of " + topic + " do not say where it ends: try again");
+                        "the leaders of " + topic + " did not return its end offsets: retry");
         return until(deadlineNs, ends.ask(), Answer.refused(late));
     }
 
@@ -339,10 +339,10 @@ final class TopicTable {
                 Rejection.COORDINATOR_LOAD_IN_PROGRESS,
                 "the table of topic "
                         + topic
-                        + " is being read, "
+                        + " is loading, "
                         + readOf(until)
                         + " of "
                         + sum(until)
-                        + " offsets so far: try again in a second");
+                        + " offsets so far: retry in a second");
     }
 }

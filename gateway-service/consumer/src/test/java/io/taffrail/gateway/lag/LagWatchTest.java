@@ -82,7 +82,7 @@ class LagWatchTest {
         commit("one-more");
         try (var all = watch.watch(null)) {
             assertThat(((Seen.Nothing) all.take()).why().message())
-                    .contains("there are 1001 groups, and all can be watched up to 1000");
+                    .contains("there are 1001 groups, but watching all groups is limited to 1000");
         }
     }
 

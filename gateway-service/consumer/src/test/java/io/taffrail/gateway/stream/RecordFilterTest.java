@@ -73,7 +73,7 @@ class RecordFilterTest {
     @ValueSource(strings = {"", "=x", "colour=red", "/a~2=1", "/a=>1", "key=", "header.=v"})
     void whatIsNoConditionIsNamed(String text) {
         assertThatThrownBy(() -> RecordFilter.parse(List.of(text)))
-                .hasMessageContaining("filter '" + text + "' is not understood")
+                .hasMessageContaining("invalid filter '" + text + "'")
                 .hasMessageContaining("such as key=");
     }
 

@@ -137,7 +137,7 @@ class TablesTest {
                     }
                 };
         tables = tables(ENOUGH_BYTES, impatient);
-        assertThat(refusal("prices")).contains("0 of 1 offsets", "try again");
+        assertThat(refusal("prices")).contains("0 of 1 offsets", "retry");
         cluster.releaseFetches();
     }
 

@@ -182,7 +182,7 @@ final class Shard<Q extends ShardRequest<?>, E> {
      * more, and another one replays the log.
      */
     private void onBug(Throwable bug) {
-        LOG.error("the coordinator of {} met a bug and loads its log again", partition, bug);
+        LOG.error("unexpected error in the coordinator of {}: reloading its log", partition, bug);
         if (isActive()) {
             phase = Phase.REFUSES_REQUESTS;
         }
@@ -233,7 +233,7 @@ final class Shard<Q extends ShardRequest<?>, E> {
         if (end == nextOffset) {
             beginWriting(load);
         } else {
-            LOG.warn("{} ends at {}, not at {}: loading it again", partition, end, nextOffset);
+            LOG.warn("{} ends at {}, not at {}: reloading it", partition, end, nextOffset);
             reload();
         }
     }

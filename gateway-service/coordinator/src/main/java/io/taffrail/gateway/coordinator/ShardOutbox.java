@@ -7,7 +7,7 @@ public interface ShardOutbox {
     /** For machines that send nothing. */
     ShardOutbox NONE =
             (shard, leaderEpoch, message) -> {
-                throw new IllegalStateException("nothing takes " + message);
+                throw new IllegalStateException("no handler for " + message);
             };
 
     /**

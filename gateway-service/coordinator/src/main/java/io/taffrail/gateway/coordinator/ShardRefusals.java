@@ -10,13 +10,13 @@ record ShardRefusals(int nodeId, TopicPartition partition) {
     Rejected moved() {
         return new Rejected(
                 Rejection.NOT_COORDINATOR,
-                "gateway " + nodeId + " coordinates " + partition + " no more");
+                "gateway " + nodeId + " is no longer the coordinator of " + partition);
     }
 
     Rejected notHere() {
         return new Rejected(
                 Rejection.NOT_COORDINATOR,
-                "gateway " + nodeId + " does not coordinate " + partition);
+                "gateway " + nodeId + " is not the coordinator of " + partition);
     }
 
     Rejected loading() {
@@ -31,24 +31,23 @@ record ShardRefusals(int nodeId, TopicPartition partition) {
                 Rejection.NOT_COORDINATOR,
                 "gateway "
                         + nodeId
-                        + " owns "
+                        + " has become the coordinator of "
                         + partition
-                        + " again, and cannot know whether this was sent before: reconnect");
+                        + " again and cannot determine whether this request is a duplicate: reconnect");
     }
 
     Rejected full(int waiting) {
         return new Rejected(
                 Rejection.COORDINATOR_NOT_AVAILABLE,
-                waiting + " requests wait for " + partition + ": try later");
+                waiting + " requests are already queued for " + partition + ": retry later");
     }
 
     Rejected begunAnew() {
-        return new Rejected(
-                Rejection.COORDINATOR_NOT_AVAILABLE, partition + " is being loaded again");
+        return new Rejected(Rejection.COORDINATOR_NOT_AVAILABLE, partition + " is being reloaded");
     }
 
     Rejected bug() {
         return new Rejected(
-                Rejection.UNKNOWN_SERVER_ERROR, "the coordinator met a bug: see its log for it");
+                Rejection.UNKNOWN_SERVER_ERROR, "unexpected error in the coordinator: see its log");
     }
 }

@@ -134,7 +134,7 @@ public final class ShardRuntime<Q extends ShardRequest<?>, E> {
             refuse(
                     call,
                     Rejection.COORDINATOR_NOT_AVAILABLE,
-                    "gateway " + ports.nodeId() + " has too much to do: try later");
+                    "gateway " + ports.nodeId() + " is overloaded: retry later");
         }
     }
 
@@ -146,7 +146,7 @@ public final class ShardRuntime<Q extends ShardRequest<?>, E> {
                     Rejection.NOT_COORDINATOR,
                     "gateway "
                             + ports.nodeId()
-                            + " does not coordinate "
+                            + " is not the coordinator of "
                             + topic
                             + "-"
                             + partition);

@@ -108,9 +108,9 @@ final class ShardTurn<E> implements Turn<E> {
                 Rejection.COORDINATOR_NOT_AVAILABLE,
                 "gateway "
                         + ports.nodeId()
-                        + " cannot learn whether "
+                        + " cannot confirm that it is still the coordinator of "
                         + partition
-                        + " is still its own: try again");
+                        + ": retry");
     }
 
     @Override
@@ -131,7 +131,7 @@ final class ShardTurn<E> implements Turn<E> {
 
     private Writing<E> writing() {
         if (writing == null) {
-            throw new IllegalStateException(partition + " takes a turn while it is not active");
+            throw new IllegalStateException(partition + " was scheduled while inactive");
         }
         return writing;
     }

@@ -96,10 +96,11 @@ final class ShardWrites<E> {
         var tooLarge =
                 new Rejected(
                         Rejection.UNKNOWN_SERVER_ERROR,
-                        "the coordinator would have to write %d bytes to %s at once, and max.message.bytes is %d: raise it on that topic, or let the group have fewer members or smaller subscriptions"
+                        ("the coordinator would have to write a batch of %d bytes to %s, but max.message.bytes is %d:"
+                                        + " increase it on that topic, or reduce the group's members or subscriptions")
                                 .formatted(bytes, partition, batchBytesMax));
         // Most of the requests have no place for a reason in their answer.
-        LOG.warn("a request is refused: {}", tooLarge.message());
+        LOG.warn("rejected a request: {}", tooLarge.message());
         return tooLarge;
     }
 

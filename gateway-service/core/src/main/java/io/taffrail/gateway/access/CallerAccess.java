@@ -21,8 +21,8 @@ public final class CallerAccess {
 
     /** For a client that shows nothing where it must. */
     public static final String SIGN_IN =
-            "this node serves its users only: send a user and a password (Basic), an API key"
-                    + " (X-API-Key) or a token (Bearer)";
+            "authentication is required: send a user name and password (Basic), an API key (X-API-Key)"
+                    + " or a token (Bearer)";
 
     private final CallerRights rights;
     private volatile Shown shown;
@@ -133,7 +133,7 @@ public final class CallerAccess {
                         ? SIGN_IN
                         : "the password, key or token of "
                                 + by.caller().principal()
-                                + " has ended or was replaced: sign in again");
+                                + " has expired or was replaced: authenticate again");
     }
 
     /** Why the caller may not do that now, or null. */

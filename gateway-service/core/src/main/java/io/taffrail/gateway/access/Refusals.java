@@ -19,7 +19,11 @@ final class Refusals {
         if (CallerAccess.isAnonymous(by)) {
             return new Rejected(
                     Rejection.SASL_AUTHENTICATION_FAILED,
-                    "only some users may " + operation + " " + what + ": sign in as one of them");
+                    "permission is required to "
+                            + operation
+                            + " "
+                            + what
+                            + ": authenticate as an authorized user");
         }
         return new Rejected(
                 switch (kind) {
@@ -29,9 +33,9 @@ final class Refusals {
                             Rejection.CLUSTER_AUTHORIZATION_FAILED;
                 },
                 by.scope() == null
-                        ? "%s may not %s %s: an ACL that allows it is needed"
+                        ? "%s is not authorized to %s %s: add an ACL that allows it"
                                 .formatted(by.caller().principal(), operation, what)
-                        : "this token is good for topic %s only, and may not %s %s"
+                        : "this token is valid only for topic %s and cannot %s %s"
                                 .formatted(by.scope().topic(), operation, what));
     }
 
@@ -49,7 +53,7 @@ final class Refusals {
     static Rejected overQuota(Shown by, QuotaKey key, long waitMs) {
         return new Rejected(
                 Rejection.THROTTLING_QUOTA_EXCEEDED,
-                "%s has used up its %s: try again in %d s"
+                "%s has exceeded its %s: retry in %d s"
                         .formatted(
                                 by.caller().principal(),
                                 key.wireName(),
@@ -64,13 +68,13 @@ final class Refusals {
         return new Rejected(
                 Rejection.TOPIC_AUTHORIZATION_FAILED,
                 "this token %s only records whose key %s %s"
-                        .formatted(does, scope.isPrefix() ? "begins with" : "is", scope.key()));
+                        .formatted(does, scope.isPrefix() ? "starts with" : "is", scope.key()));
     }
 
     static Rejected tooFast(TokenScope scope, long waitMs) {
         return new Rejected(
                 Rejection.THROTTLING_QUOTA_EXCEEDED,
-                "this token writes %d records a second: try again in %d s"
+                "this token is limited to %d records per second: retry in %d s"
                         .formatted(scope.recordsPerS(), Math.ceilDiv(waitMs, MS_PER_S)),
                 waitMs);
     }

@@ -38,10 +38,10 @@ final class Attributes {
     void put(String name, String value) throws BadEvent {
         if (!isName(name) || name.equals("data")) {
             throw new BadEvent(
-                    "\"" + name + "\" is not an attribute name: use a to z and 0 to 9 only");
+                    "\"" + name + "\" is not a valid attribute name: use only a to z and 0 to 9");
         }
         if (values.containsKey(name)) {
-            throw new BadEvent(name + " is given twice: give it once");
+            throw new BadEvent(name + " is specified twice: remove the duplicate");
         }
         check(name, value);
         values.put(name, value);
@@ -52,7 +52,7 @@ final class Attributes {
         for (String name : REQUIRED) {
             if (!values.containsKey(name)) {
                 throw new BadEvent(
-                        name + " is missing: an event has specversion, id, source and type");
+                        name + " is missing: an event requires specversion, id, source and type");
             }
         }
         return Collections.unmodifiableMap(values);
@@ -63,7 +63,7 @@ final class Attributes {
         switch (name) {
             case "specversion" -> {
                 if (!value.equals("1.0")) {
-                    throw new BadEvent("specversion is " + value + ": only 1.0 is known");
+                    throw new BadEvent("specversion is " + value + ": only 1.0 is supported");
                 }
             }
             case "id", "type", "subject" -> requireSome(name, value);
@@ -74,7 +74,8 @@ final class Attributes {
             case "dataschema" -> {
                 requireSome(name, value);
                 if (!uri(name, value).isAbsolute()) {
-                    throw new BadEvent("dataschema " + value + " has no scheme: give a whole URI");
+                    throw new BadEvent(
+                            "dataschema " + value + " has no scheme: use an absolute URI");
                 }
             }
             case "time" -> requireTime(value);
@@ -83,7 +84,7 @@ final class Attributes {
                     throw new BadEvent(
                             "datacontenttype "
                                     + value
-                                    + " is not a media type: write one such as application/json");
+                                    + " is not a media type: use one such as application/json");
                 }
             }
             default -> {
@@ -94,7 +95,7 @@ final class Attributes {
 
     private static void requireSome(String name, String value) throws BadEvent {
         if (value.isEmpty()) {
-            throw new BadEvent(name + " is empty: give it a value");
+            throw new BadEvent(name + " is empty: specify a value");
         }
     }
 
@@ -102,7 +103,7 @@ final class Attributes {
         for (int i = 0; i < value.length(); i++) {
             if (Character.isISOControl(value.charAt(i))) {
                 throw new BadEvent(
-                        "%s has the control character U+%04X at %d: leave it out"
+                        "%s has the control character U+%04X at position %d: remove it"
                                 .formatted(name, (int) value.charAt(i), i));
             }
         }
@@ -118,7 +119,7 @@ final class Attributes {
                             + value
                             + " is not a URI reference: "
                             + e.getReason()
-                            + ", escape it");
+                            + "; percent-encode it");
         }
     }
 
@@ -129,7 +130,7 @@ final class Attributes {
             throw new BadEvent(
                     "time "
                             + value
-                            + " is not a time of RFC 3339: write one such as 2026-11-20T10:00:00Z");
+                            + " is not an RFC 3339 timestamp: use one such as 2026-11-20T10:00:00Z");
         }
     }
 }

@@ -35,8 +35,7 @@ public final class BinaryEvent {
         for (Map.Entry<String, String> header : headers) {
             if (header.getKey().equals(Attributes.DATA_CONTENT_TYPE)) {
                 throw new BadEvent(
-                        "datacontenttype is the Content-Type in binary mode: leave out"
-                                + " ce-datacontenttype");
+                        "in binary mode, Content-Type carries datacontenttype: omit ce-datacontenttype");
             }
             attributes.put(header.getKey(), HeaderText.decode(header.getKey(), header.getValue()));
         }

@@ -17,7 +17,7 @@ final class HeaderText {
         String text = unquote(header.strip());
         byte[] bytes = unescape(attribute, text);
         if (!Utf8.isValid(bytes, 0, bytes.length)) {
-            throw new BadEvent(attribute + " is not UTF-8 once its %xy are undone: " + header);
+            throw new BadEvent(attribute + " is not UTF-8 after percent-decoding: " + header);
         }
         return new String(bytes, StandardCharsets.UTF_8);
     }
@@ -51,8 +51,7 @@ final class HeaderText {
             if (high < 0 || low < 0) {
                 throw new BadEvent(
                         attribute
-                                + " has a % that no two hexadecimal digits follow: write %25 for"
-                                + " the sign itself");
+                                + " has a % that is not followed by two hexadecimal digits: use %25 for a literal percent sign");
             }
             bytes.write(high << 4 | low);
             at += 3;

@@ -63,11 +63,7 @@ public final class StructuredEvent {
                         && body[start] == '['
                         && JsonScanner.isJson(body, start, body.length);
         if (!isArray) {
-            throw no(
-                    "a batch is a JSON array of events, and the body is none",
-                    body,
-                    0,
-                    body.length);
+            throw no("a batch must be a JSON array of events", body, 0, body.length);
         }
         return new JsonArray(body, start, body.length);
     }
@@ -89,7 +85,7 @@ public final class StructuredEvent {
     private static ReceivedEvent read(byte[] bytes, int from, int to, String contentType)
             throws BadEvent {
         if (!JsonObject.isObject(bytes, from, to)) {
-            throw no("an event is a JSON object, and this is none", bytes, from, to);
+            throw no("an event must be a JSON object", bytes, from, to);
         }
         Map<String, String> attributes = attributes(new JsonObject(bytes, from, to));
         return new ReceivedEvent(
@@ -101,7 +97,7 @@ public final class StructuredEvent {
     /** Says where the text stops to be JSON, or that the JSON is not of the expected kind. */
     private static BadEvent no(String otherKind, byte[] bytes, int from, int to) {
         JsonFault fault = JsonFault.of(bytes, from, to);
-        return new BadEvent(fault == null ? otherKind : "not JSON at " + fault);
+        return new BadEvent(fault == null ? otherKind : "invalid JSON at " + fault);
     }
 
     private static Map<String, String> attributes(JsonObject members) throws BadEvent {
@@ -115,7 +111,7 @@ public final class StructuredEvent {
                             members.name()
                                     + " and "
                                     + data
-                                    + " exclude each other: leave out one of them");
+                                    + " are mutually exclusive: omit one of them");
                 }
                 data = members.name();
                 requireBase64(members);
@@ -159,9 +155,8 @@ public final class StructuredEvent {
                         + " is "
                         + text
                         + (isCore
-                                ? ": write it as a string"
-                                : ": an extension is a string, a boolean or a whole number of 32"
-                                        + " bits"));
+                                ? ": use a string"
+                                : ": an extension must be a string, a boolean or a 32-bit integer"));
     }
 
     private static boolean isInteger(String text) {

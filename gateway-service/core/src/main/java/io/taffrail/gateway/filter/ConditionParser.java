@@ -35,7 +35,8 @@ public final class ConditionParser {
         Condition condition = conditionOrNull(text);
         if (condition == null) {
             throw new IllegalArgumentException(
-                    "%s '%s' is not understood: %s; conditions are such as key=customer-1, key_prefix=customer, header.source=web, /items/0/sku=A or /total>=100, and everything else is text to look for"
+                    ("invalid %s '%s': %s; valid conditions include key=customer-1, key_prefix=customer,"
+                                    + " header.source=web, /items/0/sku=A or /total>=100; anything else is treated as search text")
                             .formatted(parameter, text, advice(text)));
         }
         return condition;
@@ -101,13 +102,13 @@ public final class ConditionParser {
 
     private static String advice(String text) {
         if (text.isBlank() || text.equals("\"\"")) {
-            return "write what to look for";
+            return "specify what to search for";
         }
         Expression expression = Expression.cut(text);
         String meant = expression == null ? null : meant(expression.stripped());
         String quoted = "the text in quotes, \"" + text + "\"";
         boolean isNoAdvice = meant == null || meant.equals(text);
-        return isNoAdvice ? "write " + quoted : "write " + meant + ", or " + quoted;
+        return isNoAdvice ? "use " + quoted : "use " + meant + ", or " + quoted;
     }
 
     /** The condition that was probably meant, or null. */

@@ -50,8 +50,8 @@ public enum DataFormat {
     /** Why {@link #serialize} rejects that text. */
     public String notANumber(String text) {
         return this == INT
-                ? text + " is not an int: use a whole number from -2^31 to 2^31-1"
-                : text + " is not a long: use a whole number from -2^63 to 2^63-1";
+                ? text + " is not an int: use an integer from -2^31 to 2^31-1"
+                : text + " is not a long: use an integer from -2^63 to 2^63-1";
     }
 
     /** The same with the JSON that a schema makes of stored bytes. */

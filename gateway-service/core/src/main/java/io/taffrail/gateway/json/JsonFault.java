@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record JsonFault(int line, int column, String cause) {
 
-    private static final String UNCLOSED = "the text ends before every bracket is closed";
+    private static final String UNCLOSED = "the input ends before all brackets are closed";
 
     private static final Set<String> OTHER_LANGUAGES =
             Set.of("True", "False", "None", "NaN", "Infinity", "undefined", "nil", "NULL");
@@ -76,32 +76,33 @@ public record JsonFault(int line, int column, String cause) {
         char previous = before < from ? ',' : (char) b[before];
         boolean isValueDue = ",:[{".indexOf(previous) >= 0;
         if (at >= to) {
-            return before < from ? "there is no JSON" : UNCLOSED;
+            return before < from ? "the input is empty" : UNCLOSED;
         }
         if (b[at] < 0) {
             return character(b, at, to);
         }
         char found = (char) b[at];
         return switch (found) {
-            case '\n', '\r' ->
-                    "a string continues after the end of its line: close it, or write \\n";
-            case '\t' -> "a tab in a string: write \\t";
-            case '\\' -> "a \\ without one of JSON's escapes: write \\\\ for the character";
-            case '\'' -> "' is not a quote in JSON: write \"";
-            case '/', '#' -> "JSON has no comments: leave them out";
+            case '\n', '\r' -> "a string contains a line break: close the string, or use \\n";
+            case '\t' -> "a string contains a tab: use \\t";
+            case '\\' -> "invalid escape sequence: use \\\\ for a backslash";
+            case '\'' -> "single quotes are not allowed in JSON: use \"";
+            case '/', '#' -> "comments are not allowed in JSON: remove them";
             case '"' ->
                     isValueDue
-                            ? "the string that begins here is not closed"
+                            ? "the string that starts here is not closed"
                             : "a comma or a colon is missing before \"";
             case '}', ']' ->
                     previous == ','
                             ? "unexpected comma before " + found + ": remove it"
                             : previous == ':'
                                     ? "a value is missing before " + found
-                                    : "unexpected " + found + ": no bracket of this kind is open";
+                                    : "unexpected "
+                                            + found
+                                            + ": there is no matching opening bracket";
             case '{', '[' ->
                     isValueDue
-                            ? "more than " + JsonScanner.DEPTH_MAX + " nested levels"
+                            ? "more than " + JsonScanner.DEPTH_MAX + " levels of nesting"
                             : "a comma is missing before " + found;
             case ',' ->
                     isValueDue
@@ -109,7 +110,7 @@ public record JsonFault(int line, int column, String cause) {
                             : ".-+eE".indexOf(previous) >= 0
                                     ? "a digit is missing before ,"
                                     : "unexpected comma: remove it";
-            case ':' -> "unexpected colon: only a name in quotes is followed by one";
+            case ':' -> "unexpected colon: a colon can only follow a quoted field name";
             default -> found < 0x20 ? control(found) : word(b, at, to, isValueDue, previous);
         };
     }
@@ -122,12 +123,12 @@ public record JsonFault(int line, int column, String cause) {
         String word = new String(b, at, Math.max(1, end - at), StandardCharsets.US_ASCII);
         if (!isValueDue) {
             return previous == '0' && Character.isDigit(b[at])
-                    ? "a number begins with 0: leave the 0 out, or write a string"
+                    ? "a number has a leading 0: remove it, or use a string"
                     : "unexpected '" + word + "': a comma, a colon or the end is missing before it";
         }
         return OTHER_LANGUAGES.contains(word)
-                ? word + " is not a word of JSON: write true, false, null or a string"
-                : "'" + word + "' is not JSON: names and texts need \" around them";
+                ? word + " is not a JSON literal: use true, false, null or a string"
+                : "'" + word + "' is not JSON: field names and strings must be enclosed in \"";
     }
 
     private static String character(byte[] b, int at, int to) {
@@ -138,10 +139,10 @@ public record JsonFault(int line, int column, String cause) {
         String text = new String(b, at, end - at, StandardCharsets.UTF_8);
         return switch (text) {
             case "\u201c", "\u201d", "\u201e", "\u2018", "\u2019" ->
-                    text + " is a quote of a word processor: write \"";
-            case "\u00a0" -> "a no-break space between two values: write a plain space";
-            case "\ufeff" -> "a byte-order mark within the text: remove it";
-            default -> "'" + text + "' is not JSON: names and texts need \" around them";
+                    text + " is a typographic quote: use \"";
+            case "\u00a0" -> "a no-break space between values: use a plain space";
+            case "\ufeff" -> "a byte-order mark inside the text: remove it";
+            default -> "'" + text + "' is not JSON: field names and strings must be enclosed in \"";
         };
     }
 
@@ -151,8 +152,8 @@ public record JsonFault(int line, int column, String cause) {
 
     private static String encoding(byte found) {
         return String.format(
-                "byte 0x%02X is not UTF-8: save the text as UTF-8, or name its encoding in"
-                        + " Content-Type, such as charset=windows-1252",
+                "byte 0x%02X is not UTF-8: save the text as UTF-8, or declare its encoding in Content-Type,"
+                        + " such as charset=windows-1252",
                 found & 0xff);
     }
 }

@@ -75,12 +75,12 @@ public final class JsonStream {
                 return object;
             }
             if (at - start >= objectBytesMax) {
-                throw new Malformed(
-                        "it is longer than " + objectBytesMax + " bytes, which is the limit", true);
+                throw new Malformed("it exceeds the limit of " + objectBytesMax + " bytes", true);
             }
             if (!fill()) {
                 if (depth > 0) {
-                    throw new Malformed("the body ends within it: " + fault().getMessage(), false);
+                    throw new Malformed(
+                            "the body ends in the middle of it: " + fault().getMessage(), false);
                 }
                 return null;
             }
@@ -120,9 +120,9 @@ public final class JsonStream {
         } else if (b == ' ' || b == '\n' || b == '\r' || b == '\t') {
             pass(at);
         } else {
-            String found = b < 0 ? "what is not ASCII" : "'" + (char) b + "'";
+            String found = b < 0 ? "a non-ASCII character" : "'" + (char) b + "'";
             throw new Malformed(
-                    new JsonFault(1, 1, "it begins with " + found + " and not with {")
+                    new JsonFault(1, 1, "it starts with " + found + " instead of {")
                             .behind(lines, columns)
                             .toString(),
                     false);
@@ -147,7 +147,7 @@ public final class JsonStream {
         return new Malformed(
                 fault == null
                         ? "it is not an object"
-                        : "not JSON at " + fault.behind(lines, columns),
+                        : "invalid JSON at " + fault.behind(lines, columns),
                 false);
     }
 

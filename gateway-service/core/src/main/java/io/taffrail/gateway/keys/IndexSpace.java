@@ -50,8 +50,8 @@ public final class IndexSpace {
     /** What raises the limit, for error messages. */
     public String remedy() {
         return files == null
-                ? "give the gateway a larger heap (TAFFRAIL_HEAP) or a writable taffrail.gateway.index-dir"
-                : "raise taffrail.gateway.index-bytes-max, or free disk space in taffrail.gateway.index-dir";
+                ? "increase the gateway's heap (TAFFRAIL_HEAP) or set a writable taffrail.gateway.index-dir"
+                : "increase taffrail.gateway.index-bytes-max, or free disk space in taffrail.gateway.index-dir";
     }
 
     /** Null when there is no room. */

@@ -57,8 +57,8 @@ public final class MemoryBudget {
             case WAITS ->
                     await(pool, turn, bytes)
                             ? Answer.of(new ReservedMemory(this, pool, bytes))
-                            : refused(pool, "none came free in " + waitMs + " ms");
-            case REFUSED -> refused(pool, "too many requests wait for some");
+                            : refused(pool, "no memory became available within " + waitMs + " ms");
+            case REFUSED -> refused(pool, "too many requests are waiting for memory");
         };
     }
 
@@ -173,13 +173,13 @@ public final class MemoryBudget {
     private Answer<ReservedMemory> refused(MemoryPool<CountDownLatch> pool, String why) {
         return Answer.refused(
                 Rejection.THROTTLING_QUOTA_EXCEEDED,
-                "requests hold "
+                "requests are using "
                         + of(pool, MemoryPool::takenBytes)
                         + " of the "
                         + pool.bytesMax()
-                        + " bytes that the gateway has for those of this size, and "
+                        + " bytes that the gateway reserves for requests of this size, and "
                         + why
-                        + ": try again in a second, or raise taffrail.gateway.request-bytes-max");
+                        + ": retry in a second, or increase taffrail.gateway.request-bytes-max");
     }
 
     public long bytesMax() {

@@ -13,18 +13,18 @@ public final class RequestMemoryMeters {
 
     public static void register(RequestMemory memory, MeterRegistry meters) {
         Gauge.builder("taffrail.http.memory.max", memory, RequestMemory::bytesMax)
-                .description("What HTTP requests and answers may hold")
+                .description("Memory limit for HTTP requests and responses")
                 .baseUnit(BYTES)
                 .register(meters);
         Gauge.builder("taffrail.http.memory.held", memory, RequestMemory::takenBytes)
-                .description("What HTTP requests and answers hold")
+                .description("Memory used by HTTP requests and responses")
                 .baseUnit(BYTES)
                 .register(meters);
         Gauge.builder("taffrail.http.memory.waiting", memory, RequestMemory::waitingCount)
-                .description("HTTP requests that wait for memory")
+                .description("HTTP requests waiting for memory")
                 .register(meters);
         FunctionCounter.builder("taffrail.http.memory.refused", memory, RequestMemory::refusedCount)
-                .description("HTTP requests that were refused for lack of memory")
+                .description("HTTP requests rejected for lack of memory")
                 .register(meters);
     }
 }

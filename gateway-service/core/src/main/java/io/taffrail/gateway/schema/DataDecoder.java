@@ -48,7 +48,7 @@ public final class DataDecoder {
     /** The record as JSON on one line. */
     public byte[] json(byte[] bytes, int from, int to, Unions unions) throws Misfit {
         if (codec == null) {
-            throw new IllegalStateException("schema " + schemaId + " is not known");
+            throw new IllegalStateException("unknown schema " + schemaId);
         }
         return codec.decode(bytes, from + RecordId.SIZE_BYTES, to, unions);
     }

@@ -39,7 +39,9 @@ public final class DataEncoder implements DataForm {
         } catch (Misfit e) {
             JsonFault fault =
                     GivenData.beginsAsJson(data) ? JsonFault.of(data, 0, data.length) : null;
-            throw fault == null ? misfit(schema.id(), e) : new Misfit("is not JSON at " + fault);
+            throw fault == null
+                    ? misfit(schema.id(), e)
+                    : new Misfit("is not valid JSON at " + fault);
         }
     }
 
@@ -66,6 +68,6 @@ public final class DataEncoder implements DataForm {
     static Misfit misfit(int schemaId, Misfit why) {
         // The codec calls all that it is given a record.
         String what = String.valueOf(why.getMessage()).replaceFirst("^the record is ", "it is ");
-        return new Misfit("does not fit schema " + schemaId + ": " + what);
+        return new Misfit("does not match schema " + schemaId + ": " + what);
     }
 }

@@ -27,15 +27,15 @@ public record EncodedData(KnownSchemas schemas, SchemaNeed need, String subject)
         KnownSchema schema = schemas.byId(id);
         if (schema == null) {
             throw new Misfit(
-                    "begins with the id "
+                    "starts with the unknown schema id "
                             + id
-                            + ", which no schema has: register the schema first, or send JSON");
+                            + ": register the schema first, or send JSON");
         }
         if (need == SchemaNeed.OF_TOPIC && !schemas.isOf(subject, id)) {
             throw new Misfit(
                     "has schema "
                             + id
-                            + ", and the topic's settings ask for one of subject "
+                            + ", but the topic's settings require a schema of subject "
                             + subject
                             + ": register it there");
         }

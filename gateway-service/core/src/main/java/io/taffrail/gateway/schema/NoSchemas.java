@@ -49,6 +49,6 @@ final class NoSchemas implements KnownSchemas {
     @Override
     public Answer<KnownSchema> register(String subject, SchemaType type, String text) {
         return Answer.refused(
-                Rejection.INVALID_REQUEST, "this gateway has no schema registry to put it into");
+                Rejection.INVALID_REQUEST, "this gateway has no schema registry to register it in");
     }
 }

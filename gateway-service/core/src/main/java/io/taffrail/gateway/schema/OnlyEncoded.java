@@ -11,7 +11,7 @@ public record OnlyEncoded(EncodedData encoded) implements DataForm {
         int id = RecordId.of(data, 0, data.length);
         if (id == RecordId.NONE) {
             throw new Misfit(
-                    "has no schema, which the topic's settings ask for: register one under "
+                    "has no schema, but the topic's settings require one: register one under "
                             + encoded.subject());
         }
         encoded.require(id, data);

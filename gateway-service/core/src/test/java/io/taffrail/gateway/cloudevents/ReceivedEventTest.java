@@ -56,9 +56,11 @@ class ReceivedEventTest {
         assertBad(() -> binary(null, "subject", "%C0%A0"), "subject is not UTF-8");
         assertBad(() -> binary(null, "subject", "50%"), "subject has a %");
         assertBad(() -> binary(null, "subject", "a%0Ab"), "subject has the control character");
-        assertBad(() -> binary(null, "datacontenttype", "a/b"), "leave out ce-datacontenttype");
-        assertBad(() -> binary(null, "with-dash", "1"), "\"with-dash\" is not an attribute name");
-        assertBad(() -> binary(null, "id", "2"), "id is given twice");
+        assertBad(() -> binary(null, "datacontenttype", "a/b"), "omit ce-datacontenttype");
+        assertBad(
+                () -> binary(null, "with-dash", "1"),
+                "\"with-dash\" is not a valid attribute name");
+        assertBad(() -> binary(null, "id", "2"), "id is specified twice");
     }
 
     @Test
@@ -81,8 +83,8 @@ class ReceivedEventTest {
                 "\"specversion\":\"1.0\",\"source\":\"/s\",\"type\":\"t\" | id is missing",
                 "\"specversion\":\"1.0\",\"id\":\"1\",\"type\":\"t\" | source is missing",
                 "\"specversion\":\"1.0\",\"id\":null,\"source\":\"/s\",\"type\":\"t\" | id is missing",
-                "\"specversion\":\"0.3\",\"id\":\"1\",\"source\":\"/s\",\"type\":\"t\" | only 1.0 is known",
-                "\"specversion\":\"1.0\",\"id\":1,\"source\":\"/s\",\"type\":\"t\" | id is 1: write it as a string",
+                "\"specversion\":\"0.3\",\"id\":\"1\",\"source\":\"/s\",\"type\":\"t\" | only 1.0 is supported",
+                "\"specversion\":\"1.0\",\"id\":1,\"source\":\"/s\",\"type\":\"t\" | id is 1: use a string",
                 "\"specversion\":\"1.0\",\"id\":\"\",\"source\":\"/s\",\"type\":\"t\" | id is empty",
                 "\"specversion\":\"1.0\",\"id\":\"1\",\"source\":\"a b\",\"type\":\"t\" | source a b is not a URI reference",
             })
@@ -95,15 +97,15 @@ class ReceivedEventTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "\"time\":\"yesterday\" | time yesterday is not a time",
+                "\"time\":\"yesterday\" | time yesterday is not an RFC 3339 timestamp",
                 "\"dataschema\":\"/relative\" | dataschema /relative has no scheme",
                 "\"datacontenttype\":\"json\" | datacontenttype json is not a media type",
                 "\"subject\":\"\" | subject is empty",
-                "\"Upper\":\"x\" | \"Upper\" is not an attribute name",
-                "\"nested\":{} | nested is {}: an extension is",
-                "\"ratio\":0.5 | ratio is 0.5: an extension is",
-                "\"big\":2147483648 | big is 2147483648: an extension is",
-                "\"data\":1,\"data_base64\":\"MQ==\" | data_base64 and data exclude each other",
+                "\"Upper\":\"x\" | \"Upper\" is not a valid attribute name",
+                "\"nested\":{} | nested is {}: an extension must be",
+                "\"ratio\":0.5 | ratio is 0.5: an extension must be",
+                "\"big\":2147483648 | big is 2147483648: an extension must be",
+                "\"data\":1,\"data_base64\":\"MQ==\" | data_base64 and data are mutually exclusive",
                 "\"data_base64\":\"***\" | data_base64 is not a base64 string",
             })
     void whatIsOptionalIsCheckedWhenItIsThere(String members, String message) {
@@ -129,8 +131,8 @@ class ReceivedEventTest {
                 .containsExactly("content-type=application/cloudevents+json; charset=UTF-8");
         assertThat(batch(" [] ")).isEmpty();
         assertBad(() -> batch("[" + EVENT + "},{}]"), "event 1: specversion is missing");
-        assertBad(() -> batch(EVENT + "}"), "a batch is a JSON array");
-        assertBad(() -> batch(""), "there is no JSON");
+        assertBad(() -> batch(EVENT + "}"), "a batch must be a JSON array");
+        assertBad(() -> batch(""), "the input is empty");
     }
 
     @Test

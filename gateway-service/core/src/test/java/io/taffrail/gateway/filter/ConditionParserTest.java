@@ -74,21 +74,21 @@ class ConditionParserTest {
             })
     void whatWasMeantIsSaid(String text, String meant) {
         assertThatThrownBy(() -> parse(text))
-                .hasMessageContaining("search '" + text + "' is not understood")
-                .hasMessageContaining("write " + meant + ", or the text in quotes");
+                .hasMessageContaining("invalid search '" + text + "'")
+                .hasMessageContaining("use " + meant + ", or the text in quotes");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"=x", "/path/<id>"})
     void aTextThatCanOnlyBeOneIsToBeQuoted(String text) {
         assertThatThrownBy(() -> parse(text))
-                .hasMessageContaining("write the text in quotes, \"" + text + "\"");
+                .hasMessageContaining("use the text in quotes, \"" + text + "\"");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "\"\""})
     void nothingCannotBeLookedFor(String text) {
-        assertThatThrownBy(() -> parse(text)).hasMessageContaining("write what to look for");
+        assertThatThrownBy(() -> parse(text)).hasMessageContaining("specify what to search for");
     }
 
     private static Condition parse(String text) {

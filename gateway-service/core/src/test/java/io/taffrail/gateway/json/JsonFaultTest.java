@@ -20,19 +20,19 @@ class JsonFaultTest {
                 "{\"a\" 1}|1|6|unexpected '1'",
                 "{\"a\":1 \"b\":2}|1|8|a comma or a colon is missing",
                 "[1 [2]]|1|4|a comma is missing before [",
-                "{a:1}|1|2|'a' is not JSON: names and texts need \"",
-                "{'a':1}|1|2|' is not a quote",
-                "{“a”:1}|1|2|“ is a quote of a word processor",
+                "{a:1}|1|2|'a' is not JSON: field names and strings must be enclosed in \"",
+                "{'a':1}|1|2|single quotes are not allowed",
+                "{“a”:1}|1|2|“ is a typographic quote",
                 "{\"é\":é}|1|6|'é' is not JSON",
-                "[True]|1|2|True is not a word of JSON",
-                "[01]|1|3|a number begins with 0",
+                "[True]|1|2|True is not a JSON literal",
+                "[01]|1|3|a number has a leading 0",
                 "[1.,2]|1|4|a digit is missing",
-                "{\"a\":1|1|7|ends before every bracket is closed",
-                "{\"a\":\"b}|1|6|the string that begins here is not closed",
-                "[\"\\x\"]|1|3|without one of JSON's escapes",
-                "[1] // one|1|5|no comments",
-                "[1]]|1|4|no bracket of this kind is open",
-                "``|1|1|there is no JSON",
+                "{\"a\":1|1|7|ends before all brackets are closed",
+                "{\"a\":\"b}|1|6|the string that starts here is not closed",
+                "[\"\\x\"]|1|3|invalid escape sequence",
+                "[1] // one|1|5|comments are not allowed",
+                "[1]]|1|4|there is no matching opening bracket",
+                "``|1|1|the input is empty",
             })
     void aFaultHasAPlaceAndACause(String text, int line, int column, String cause) {
         JsonFault fault = of(text);
@@ -47,9 +47,11 @@ class JsonFaultTest {
         for (String end : new String[] {"\n", "\r\n", "\r"}) {
             assertThat(of("{" + end + " \"a\":1," + end + "  b}"))
                     .hasToString(
-                            "line 3, column 3: 'b' is not JSON: names and texts need \" around them");
+                            "line 3, column 3: 'b' is not JSON: field names and strings must be enclosed in \"");
         }
-        assertThat(of("[\"a\nb\"]")).asString().startsWith("line 1, column 4: a string continues");
+        assertThat(of("[\"a\nb\"]"))
+                .asString()
+                .startsWith("line 1, column 4: a string contains a line break");
         assertThat(of("[1]")).isNull();
     }
 

@@ -90,7 +90,7 @@ public final class CanaryRecords {
                 Rejection.UNSUPPORTED_VERSION,
                 "topic "
                         + CanaryTopic.NAME
-                        + " needs "
+                        + " requires "
                         + RulesLevels.FEATURE
                         + " "
                         + CanaryTopic.INTERNAL_FROM_LEVEL

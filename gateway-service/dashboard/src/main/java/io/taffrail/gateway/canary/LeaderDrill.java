@@ -71,7 +71,7 @@ public final class LeaderDrill {
         if (!place.tryAcquire()) {
             return Answer.refused(
                     Rejection.THROTTLING_QUOTA_EXCEEDED,
-                    "another failover test is running: try again in 2 s");
+                    "another failover test is running: retry in 2 s");
         }
         try {
             Rejected obstacle = awaitTopic();
@@ -110,7 +110,7 @@ public final class LeaderDrill {
         MetadataImage image = metadata.image();
         PartitionImage found = image.partition(CanaryTopic.NAME, 0);
         if (found == null) {
-            throw new IllegalStateException(CanaryRecords.PARTITION + " was there a moment ago");
+            throw new IllegalStateException(CanaryRecords.PARTITION + " no longer exists");
         }
         return found;
     }
@@ -198,7 +198,8 @@ public final class LeaderDrill {
     private static Rejected noRecordArrived(PartitionImage partition, int sent, long tookNs) {
         return new Rejected(
                 Rejection.LEADER_NOT_AVAILABLE,
-                "none of %d records arrived through %s in %d ms (leader %d, in-sync replicas %s): the leader was not moved; check the brokers %s, then try again"
+                ("none of %d records arrived through %s in %d ms (leader %d, in-sync replicas %s): the leader"
+                                + " was not moved; check the brokers %s, then retry")
                         .formatted(
                                 sent,
                                 CanaryRecords.PARTITION,

@@ -27,8 +27,8 @@ final class AccessSentences {
             case "QUOTA_CHANGED" -> "quota of %s: %s".formatted(name, quota(before, after));
             case "API_KEY_CHANGED" ->
                     after.isEmpty()
-                            ? "API key " + name + " withdrawn"
-                            : "API key %s made for %s"
+                            ? "API key " + name + " revoked"
+                            : "API key %s created for %s"
                                     .formatted(after.path("key").asString(""), name);
             default -> null;
         };
@@ -37,12 +37,13 @@ final class AccessSentences {
     private static String acl(JsonNode acl) {
         boolean isAllowed = acl.path("permission").asString("").equals("ALLOW");
         String host = acl.path("host").asString("*");
-        return "%s %s %s %s%s"
+        String operation = words(acl.path("operation").asString(""));
+        return "%s %s on %s for %s%s"
                 .formatted(
-                        acl.path("principal").asString(""),
-                        isAllowed ? "may" : "may not",
-                        words(acl.path("operation").asString("")),
+                        isAllowed ? "allow" : "deny",
+                        operation.equals("all") ? "all operations" : operation,
                         resource(acl),
+                        acl.path("principal").asString(""),
                         host.equals("*") ? "" : " from " + host);
     }
 
@@ -53,9 +54,9 @@ final class AccessSentences {
             return "the cluster";
         }
         if (acl.path("patternType").asString("").equals("PREFIXED")) {
-            return "each %s whose name begins with %s".formatted(kind, name);
+            return "%ss with prefix %s".formatted(kind, name);
         }
-        return name.equals("*") ? "every " + kind : kind + " " + name;
+        return name.equals("*") ? "all " + kind + "s" : kind + " " + name;
     }
 
     private static String quota(JsonNode before, JsonNode after) {

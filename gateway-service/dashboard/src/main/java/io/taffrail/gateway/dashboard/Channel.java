@@ -82,7 +82,7 @@ public sealed interface Channel {
             names = List.copyOf(names);
             if (names.size() > NAMES_MAX) {
                 throw new BadChannel(
-                        names.size() + " series were asked for: name at most " + NAMES_MAX);
+                        names.size() + " series were requested, but the limit is " + NAMES_MAX);
             }
         }
     }
@@ -116,7 +116,7 @@ public sealed interface Channel {
 
     private static void requirePage(int offset, int limit) {
         if (offset < 0) {
-            throw new BadChannel("offset " + offset + " is below 0: count from 0");
+            throw new BadChannel("offset " + offset + " is negative: offsets start at 0");
         }
         if (limit < 1 || limit > LIMIT_MAX) {
             throw new BadChannel("limit " + limit + " is not between 1 and " + LIMIT_MAX);
@@ -161,10 +161,9 @@ public sealed interface Channel {
             case "series" -> series(parameters);
             default ->
                     throw new BadChannel(
-                            "channel "
+                            "unknown channel "
                                     + channel
-                                    + " is not known: use overview, nodes, topics, topic, groups,"
-                                    + " group, transactions, events or series");
+                                    + ": use overview, nodes, topics, topic, groups, group, transactions, events or series");
         };
     }
 
@@ -178,7 +177,7 @@ public sealed interface Channel {
                     case "30d" -> Resolution.COARSE;
                     default ->
                             throw new BadChannel(
-                                    "range " + range + " is not known: use 15m, 24h or 30d");
+                                    "unknown range " + range + ": use 15m, 24h or 30d");
                 };
         return new Series(resolution, names.isEmpty() ? List.of() : list(names));
     }
@@ -219,7 +218,7 @@ public sealed interface Channel {
             return switch (order) {
                 case "asc" -> false;
                 case "desc" -> true;
-                default -> throw new BadChannel("order " + order + " is neither asc nor desc");
+                default -> throw new BadChannel("invalid order " + order + ": use asc or desc");
             };
         }
 
@@ -228,7 +227,7 @@ public sealed interface Channel {
             try {
                 return given == null || given.isEmpty() ? otherwise : Long.parseLong(given);
             } catch (NumberFormatException e) {
-                throw new BadChannel(name + " " + given + " is not a whole number");
+                throw new BadChannel(name + " " + given + " is not an integer");
             }
         }
 
@@ -255,10 +254,11 @@ public sealed interface Channel {
                 known.append(known.isEmpty() ? "" : ", ").append(value.name());
             }
             throw new BadChannel(
-                    name
+                    "unknown "
+                            + name
                             + " "
                             + given
-                            + " is not known: use "
+                            + ": use "
                             + known.toString().toLowerCase(Locale.ROOT));
         }
     }

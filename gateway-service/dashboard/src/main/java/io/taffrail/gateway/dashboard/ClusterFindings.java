@@ -81,7 +81,7 @@ final class ClusterFindings {
                     Harm.NOTHING_WORKS,
                     "brokers",
                     "No broker is up",
-                    "Records can be neither written nor read.",
+                    "Records cannot be written or read.",
                     "Start the brokers.",
                     Page.of("brokers"));
         }
@@ -93,17 +93,17 @@ final class ClusterFindings {
                     "Broker " + id + " is down",
                     lacking == 0
                             ? "Other brokers serve its partitions."
-                            : partitions(lacking) + " one copy less until it is back.",
-                    "Start the broker. Its log has the reason why it stopped.",
+                            : partitions(lacking) + " one fewer replica until it is back.",
+                    "Start the broker. Check its log for why it stopped.",
                     Page.of("broker", id));
         }
         for (int id : facts.silent()) {
             add(
                     Harm.BROKER_SILENT,
                     "silent/" + id,
-                    "Broker " + id + " does not answer this gateway",
+                    "Broker " + id + " is not responding to this gateway",
                     "Its rates and disks are not measured. Clients may have the same problem.",
-                    "Check whether the broker hangs, and the network between the two.",
+                    "Check whether the broker is hung, and check the network between them.",
                     Page.of("broker", id));
         }
     }
@@ -117,10 +117,10 @@ final class ClusterFindings {
             add(
                     Harm.NO_CONTROLLER,
                     "quorum",
-                    "No active controller answers",
-                    "Records are still written and read. Topics and settings cannot be changed, and"
-                            + " partitions of a broker that fails get no new leader.",
-                    "Start the controllers: more than half of them must be up.",
+                    "No active controller is responding",
+                    "Records can still be written and read. Topics and settings cannot be changed, and the"
+                            + " partitions of a failed broker get no new leader.",
+                    "Start the controllers: a majority must be up.",
                     Page.of("topology"));
             return;
         }
@@ -130,8 +130,8 @@ final class ClusterFindings {
                         Harm.CONTROLLER_DOWN,
                         "controller/" + each.getKey(),
                         "Controller " + each.getKey() + " is down",
-                        "The others do its work. More than half of the controllers must be up.",
-                        "Start the controller. Its log has the reason why it stopped.",
+                        "The other controllers have taken over. A majority of the controllers must be up.",
+                        "Start the controller. Check its log for why it stopped.",
                         Page.of("topology"));
             }
         }
@@ -164,7 +164,7 @@ final class ClusterFindings {
                     partitions(few.partitions()) + " too few in-sync replicas",
                     "Writes with acks=all to "
                             + few.inWords()
-                            + " are refused"
+                            + " are rejected"
                             + refusedForLackOfReplicas()
                             + ".",
                     start(few.brokers()),
@@ -179,12 +179,11 @@ final class ClusterFindings {
                                 "behind/" + id,
                                 "Broker "
                                         + id
-                                        + " lacks records of "
+                                        + " is out of sync on "
                                         + count
                                         + (count == 1 ? " partition" : " partitions"),
-                                "They have one copy less until it has caught up.",
-                                "Wait while it catches up. If it does not, check its disk and its"
-                                        + " network.",
+                                "They have one fewer in-sync replica until it catches up.",
+                                "Wait for it to catch up. If it does not, check its disk and network.",
                                 Page.of("broker", id));
                     }
                 });
@@ -228,13 +227,13 @@ final class ClusterFindings {
         String cause = at < 0 ? first.message() : first.message().substring(0, at);
         String remedy =
                 at < 0
-                        ? "See the log of the broker"
+                        ? "See the broker's log"
                         : capitalized(withoutDetail(first.message().substring(at + 2)));
         long count = refused.stream().mapToLong(RefusedWrites::count).sum();
         long sinceMs = refused.stream().mapToLong(RefusedWrites::sinceMs).min().orElse(0);
         List<String> topics = refused.stream().map(RefusedWrites::topic).distinct().toList();
         int more = topics.size() - TOPICS_MAX;
-        String brief = "broker " + broker + " refuses writes: " + cause;
+        String brief = "broker " + broker + " is rejecting writes: " + cause;
         found.add(
                 Finding.of(
                         Harm.WRITES_REFUSED,
@@ -248,7 +247,7 @@ final class ClusterFindings {
                                         .collect(Collectors.joining(", "))
                                 + (more > 0 ? " and " + more + " more topics" : "")
                                 + (count == 1 ? " was" : " were")
-                                + " refused. Reads go on.",
+                                + " rejected. Reads are not affected.",
                         remedy + ".",
                         Page.of("broker", broker)));
     }
@@ -269,8 +268,8 @@ final class ClusterFindings {
                 add(
                         Harm.DISK_FAILED,
                         "disk/" + broker + path,
-                        "Broker " + broker + " has lost the disk of " + path,
-                        "Its partitions there have one copy less, or are offline.",
+                        "Broker " + broker + " has a failed disk at " + path,
+                        "Its partitions on that disk have one fewer replica, or are offline.",
                         "Replace the disk, then restart the broker.",
                         Page.of("broker", broker));
             } else if (DiskSpace.isAlmostFull(disk) && !refusing.contains(broker)) {
@@ -282,8 +281,8 @@ final class ClusterFindings {
                                 + " has "
                                 + DiskSpace.percentLeft(disk)
                                 + " % disk space left",
-                        "It refuses writes when " + path + " is full.",
-                        "Free some space, or lower the retention of large topics.",
+                        "It will reject writes when " + path + " is full.",
+                        "Free some space, or reduce the retention of large topics.",
                         Page.of("broker", broker));
             }
         });
@@ -304,7 +303,7 @@ final class ClusterFindings {
                         .sorted(Comparator.naturalOrder())
                         .toList();
         if (down.isEmpty()) {
-            return "Check the disks and the network of the brokers that have their replicas.";
+            return "Check the disks and network of the brokers that host their replicas.";
         }
         return "Start "
                 + (down.size() == 1 ? "broker " : "brokers ")

@@ -10,7 +10,7 @@ import java.util.List;
 /** Finds logs that grow because a broker does not compact them. Pure. */
 final class CompactionFindings {
 
-    private static final String EFFECT = "Logs of compacted topics grow, and take longer to read.";
+    private static final String EFFECT = "Compacted topics keep growing and take longer to read.";
 
     private CompactionFindings() {}
 
@@ -23,13 +23,13 @@ final class CompactionFindings {
                             "compactor/" + broker,
                             areAll
                                     ? "Broker " + broker + " has stopped compacting logs"
-                                    : "Broker %d compacts logs with %d of %d threads"
+                                    : "Broker %d is compacting logs with %d of %d threads"
                                             .formatted(
                                                     broker,
                                                     compaction.threads() - compaction.deadThreads(),
                                                     compaction.threads()),
                             EFFECT,
-                            "Restart the broker. Its log has the reason.",
+                            "Restart the broker. Check its log for the cause.",
                             broker));
         }
         List<Log> failed = compaction.logs().stream().filter(log -> log.failure() != null).toList();
@@ -44,7 +44,7 @@ final class CompactionFindings {
                                     + " cannot compact "
                                     + (failed.size() == 1 ? name : failed.size() + " partitions"),
                             (failed.size() == 1 ? "" : name + ": ") + first.failure() + ".",
-                            "See the log of the broker.",
+                            "See the broker's log.",
                             broker));
         }
         return found;

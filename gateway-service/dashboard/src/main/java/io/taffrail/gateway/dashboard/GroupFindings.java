@@ -72,7 +72,8 @@ final class GroupFindings {
         String advice =
                 switch (rebalances.cause()) {
                     case SESSION_TIMEOUT ->
-                            "Last cause: %s sent no heartbeat for %s. Check whether it crashes, hangs or loses its network, or raise %s."
+                            ("Last cause: %s sent no heartbeat for %s. Check whether it is crashing, hanging or losing"
+                                            + " its connection, or increase %s.")
                                     .formatted(
                                             client,
                                             time,
@@ -80,19 +81,22 @@ final class GroupFindings {
                                                     ? "session.timeout.ms"
                                                     : "group.consumer.session.timeout.ms");
                     case POLL_TIMEOUT ->
-                            "Last cause: %s took longer than %s between two polls. Lower max.poll.records, or raise max.poll.interval.ms."
+                            ("Last cause: %s took longer than %s between polls. Reduce max.poll.records, or increase"
+                                            + " max.poll.interval.ms.")
                                     .formatted(client, time);
                     case REBALANCE_TIMEOUT ->
-                            "Last cause: %s did not rejoin within %s. Lower max.poll.records, or raise max.poll.interval.ms."
+                            ("Last cause: %s did not rejoin within %s. Reduce max.poll.records, or increase"
+                                            + " max.poll.interval.ms.")
                                     .formatted(client, time);
                     case LEFT ->
-                            "Last cause: %s left. Check whether consumers restart, or take longer between two polls than max.poll.interval.ms."
+                            ("Last cause: %s left. Check whether consumers are restarting or exceeding"
+                                            + " max.poll.interval.ms between polls.")
                                     .formatted(client);
                     case JOINED ->
-                            "Last cause: %s joined. Check whether consumers restart or are scaled all the time."
+                            "Last cause: %s joined. Check whether consumers are constantly restarting or being scaled."
                                     .formatted(client);
                     case OTHER ->
-                            "The log of gateway %d has the causes."
+                            "See the log of gateway %d for the causes."
                                     .formatted(description.coordinator());
                 };
         String count = times(rebalances.count());
@@ -100,7 +104,7 @@ final class GroupFindings {
                 Harm.GROUP_REBALANCES,
                 group,
                 "group " + name + ": " + count + " rebalances",
-                "Group " + name + " rebalances again and again: " + count + " times",
+                "Group " + name + " is rebalancing repeatedly: " + count + " times",
                 rebalances.sinceMs(),
                 "Its consumers pause at each rebalance" + lagWords(group) + ".",
                 advice);
@@ -121,7 +125,7 @@ final class GroupFindings {
                 "group " + name + ": no consumers",
                 "Group " + name + " has no consumers",
                 group.emptySinceMs(),
-                records(group.records()) + " wait for it" + lagWords(group) + ".",
+                records(group.records()) + " unconsumed" + lagWords(group) + ".",
                 isIdle
                         ? "Start its consumers, or delete the group if it is no longer needed."
                         : "Start its consumers.");
@@ -144,10 +148,10 @@ final class GroupFindings {
                 "Group " + name + " is stuck on " + partition,
                 group.stillSinceMs(first),
                 records(stuck.stream().mapToLong(Lag::records).sum())
-                        + " wait there"
+                        + " unconsumed there"
                         + lagWords(group)
                         + ".",
-                "Consumer %s has committed nothing since. See its log, and the record at offset %d."
+                "Consumer %s has stopped committing. Check its log and the record at offset %d."
                         .formatted(client, first.nextOffset()));
     }
 
@@ -165,11 +169,11 @@ final class GroupFindings {
                     brief,
                     what,
                     null,
-                    records(group.records()) + " wait for it.",
-                    "Its speed is being measured: look again in half a minute.");
+                    records(group.records()) + " unconsumed.",
+                    "Its consumption rate is being measured: check again in 30 seconds.");
         }
         String rates =
-                "It reads %s records/s, and producers write %s records/s."
+                "It consumes %s records/s, and producers write %s records/s."
                         .formatted(rate(read), rate(written));
         boolean catchesUp = read > written * (1 + SWAYING_SHARE);
         boolean isSlower = read < written * (1 - SWAYING_SHARE);
@@ -179,15 +183,15 @@ final class GroupFindings {
                 brief,
                 what
                         + (catchesUp
-                                ? " and catches up"
+                                ? " and catching up"
                                 : isSlower
                                         ? " and slower than its producers"
-                                        : " and does not catch up"),
+                                        : " and not catching up"),
                 null,
                 rates,
                 catchesUp
-                        ? "No action is needed while the lag falls."
-                        : "Add consumers, up to one for each partition, or make them faster.");
+                        ? "No action is needed while the lag is decreasing."
+                        : "Add consumers, up to one per partition, or make them faster.");
     }
 
     private static Finding finding(

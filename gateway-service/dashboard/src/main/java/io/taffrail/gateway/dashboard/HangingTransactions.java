@@ -107,7 +107,7 @@ final class HangingTransactions {
     private static Finding finding(Candidate oldest, int others) {
         TopicPartition partition = oldest.partition();
         String where =
-                "transaction of producer %d hangs in %s at offset %d%s"
+                "hanging transaction of producer %d in %s at offset %d%s"
                         .formatted(
                                 oldest.open().producerId(),
                                 partition,
@@ -120,7 +120,8 @@ final class HangingTransactions {
                 "a " + where + ": run `" + command + "`",
                 "A " + where,
                 oldest.open().lastMs(),
-                "No coordinator will end it. read_committed consumers and compaction stop at that offset.",
+                "No coordinator will complete it. read_committed consumers and compaction are blocked at"
+                        + " that offset.",
                 "Run \"" + command + "\", then abort it with \"taffrail transaction abort\".",
                 Page.of("topic", partition.topic()));
     }

@@ -75,8 +75,8 @@ final class HealthReport {
                                                     : " more groups need")
                                             + " attention",
                                     null,
-                                    "They are behind, stuck or without consumers.",
-                                    "The page of groups lists them by their lag.",
+                                    "They are lagging, stuck or have no consumers.",
+                                    "The Groups page lists them by lag.",
                                     Page.of("groups"))
                             .problem());
         }

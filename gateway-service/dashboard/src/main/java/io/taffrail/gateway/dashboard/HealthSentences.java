@@ -54,7 +54,7 @@ final class HealthSentences {
             List<Integer> silentBrokers,
             boolean hasQuorum) {
         if (!hasQuorum) {
-            bad.add("no active controller answers: topics and settings cannot be changed");
+            bad.add("no active controller is responding: topics and settings cannot be changed");
         }
         if (counts.brokersUp() == 0) {
             bad.add("no broker is up");
@@ -75,7 +75,7 @@ final class HealthSentences {
                     (isOne ? "broker " : "brokers ")
                             + ids(silentBrokers)
                             + (isOne ? " does" : " do")
-                            + " not answer this gateway");
+                            + " not respond to this gateway");
         }
         int controllersDown = counts.controllers() - counts.controllersUp();
         if (hasQuorum && controllersDown > 0) {

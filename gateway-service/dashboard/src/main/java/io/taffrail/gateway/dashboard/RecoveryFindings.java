@@ -75,7 +75,7 @@ final class RecoveryFindings {
                     offline(
                             "offline/reports",
                             awaitingBrokers,
-                            "a replica is incomplete, and the election waits for a report from "
+                            "a replica is incomplete, and the election is waiting for a report from "
                                     + brokers,
                             "Start " + brokers + ", or check the log directories there."));
         }
@@ -85,7 +85,8 @@ final class RecoveryFindings {
                             "offline/incomplete",
                             awaitingElection,
                             "no replica has all committed records, so a restored copy or an unclean election is needed",
-                            "Restore the partition's directory, or give up the missing records with an unclean election."));
+                            "Restore the partition's directory, or accept the loss of the missing records with an"
+                                    + " unclean election."));
         }
         return found;
     }

@@ -39,7 +39,7 @@ public final class ViewRights {
         if (caller.scope() != null) {
             return new Rejected(
                     Rejection.CLUSTER_AUTHORIZATION_FAILED,
-                    "a token for a page is good for records, and not for the dashboard");
+                    "a browser token is valid for records, not for the dashboard");
         }
         return switch (channel) {
             case Channel.Overview _, Channel.Nodes _, Channel.Events _ ->

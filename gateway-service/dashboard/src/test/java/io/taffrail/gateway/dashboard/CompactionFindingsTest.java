@@ -27,7 +27,7 @@ class CompactionFindingsTest {
                 });
         assertThat(problems(new BrokerCompaction(3, 1, 9, 1, List.of())))
                 .extracting(Problem::what)
-                .containsExactly("Broker 2 compacts logs with 2 of 3 threads");
+                .containsExactly("Broker 2 is compacting logs with 2 of 3 threads");
     }
 
     @Test

@@ -49,18 +49,18 @@ class EventSentencesTest {
                 "ACL_ADDED | ACL | User:bob | - | - | {'resourceType':'TOPIC','resourceName':'pay',"
                         + "'patternType':'PREFIXED','principal':'User:bob','host':'10.0.0.0/8',"
                         + "'operation':'READ','permission':'ALLOW'} | admin"
-                        + " | ACL added: User:bob may read each topic whose name begins with pay"
+                        + " | ACL added: allow read on topics with prefix pay for User:bob"
                         + " from 10.0.0.0/8",
                 "ACL_REMOVED | ACL | User:bob | - | {'resourceType':'GROUP','resourceName':'*',"
                         + "'patternType':'LITERAL','principal':'User:bob','host':'*',"
                         + "'operation':'DELETE','permission':'DENY'} | - | admin"
-                        + " | ACL removed: User:bob may not delete every group",
+                        + " | ACL removed: deny delete on all groups for User:bob",
                 "PASSWORD_CHANGED | USER | bob | - | - | {'mechanism':'SCRAM-SHA-256'} | admin"
                         + " | Password of bob set",
                 "QUOTA_CHANGED | USER | user bob | - | {'producer_byte_rate':1024.0} | - | admin"
                         + " | Quota of user bob: producer_byte_rate changed from 1024 to none",
                 "API_KEY_CHANGED | USER | bob | - | - | {'key':'k1'} | admin"
-                        + " | API key k1 made for bob",
+                        + " | API key k1 created for bob",
                 "HISTORY_GAP | CLUSTER | x | - | - | - | admin | History gap: the cluster",
             })
     void eachEventIsOneSentence(

@@ -43,7 +43,7 @@ class GroupFindingsTest {
         assertThat(problem.what())
                 .isEqualTo("Group billing is 42 s behind and slower than its producers");
         assertThat(problem.effect())
-                .isEqualTo("It reads 100 records/s, and producers write 300 records/s.");
+                .isEqualTo("It consumes 100 records/s, and producers write 300 records/s.");
     }
 
     @Test
@@ -51,8 +51,9 @@ class GroupFindingsTest {
         for (int i = 0; i < 5; i++) {
             snapshot(1, lag(ONE, 3_000L * i, 90_000 + 1_000L * i, 300));
         }
-        assertThat(problem().what()).isEqualTo("Group billing is 5 min behind and catches up");
-        assertThat(problem().advice()).isEqualTo("No action is needed while the lag falls.");
+        assertThat(problem().what()).isEqualTo("Group billing is 5 min behind and catching up");
+        assertThat(problem().advice())
+                .isEqualTo("No action is needed while the lag is decreasing.");
     }
 
     @Test
@@ -65,8 +66,7 @@ class GroupFindingsTest {
         assertThat(problem().sinceMs()).isEqualTo(sinceMs);
         assertThat(problem().advice())
                 .isEqualTo(
-                        "Consumer reader has committed nothing since. See its log, and the record at"
-                                + " offset 77.");
+                        "Consumer reader has stopped committing. Check its log and the record at offset 77.");
     }
 
     @Test
@@ -104,13 +104,11 @@ class GroupFindingsTest {
         assertThat(adviceAfter(Cause.SESSION_TIMEOUT, 45_000))
                 .contains("reader sent no heartbeat for 45 s", "session.timeout.ms");
         assertThat(adviceAfter(Cause.POLL_TIMEOUT, 300_000))
-                .contains(
-                        "reader took longer than 5 min between two polls", "max.poll.interval.ms");
+                .contains("reader took longer than 5 min between polls", "max.poll.interval.ms");
         assertThat(adviceAfter(Cause.REBALANCE_TIMEOUT, 60_000))
                 .contains("reader did not rejoin within 60 s", "max.poll.interval.ms");
         assertThat(adviceAfter(Cause.LEFT, 0)).contains("reader left");
-        assertThat(problem().what())
-                .isEqualTo("Group billing rebalances again and again: 12 times");
+        assertThat(problem().what()).isEqualTo("Group billing is rebalancing repeatedly: 12 times");
     }
 
     @Test

@@ -55,7 +55,7 @@ class HealthReportTest {
                 .extracting(Problem::what)
                 .containsExactly(
                         "Partition orders-0 is offline",
-                        "Broker 1 refuses writes: the disk of /data is full",
+                        "Broker 1 is rejecting writes: the disk of /data is full",
                         "Broker 2 is down",
                         "Broker 3 is down");
         assertThat(problems)
@@ -75,7 +75,8 @@ class HealthReportTest {
                                         Map.of(1, List.of(DISK_FULL))))
                         .getFirst();
         assertThat(problem.sinceMs()).isEqualTo(50_000);
-        assertThat(problem.effect()).isEqualTo("12 writes to orders were refused. Reads go on.");
+        assertThat(problem.effect())
+                .isEqualTo("12 writes to orders were rejected. Reads are not affected.");
         assertThat(problem.advice())
                 .isEqualTo(
                         "Free some space, or lower retention; writes go on by themselves when there is"
@@ -98,7 +99,7 @@ class HealthReportTest {
         assertThat(problems.getFirst().what())
                 .isEqualTo("1 partition has too few in-sync replicas");
         assertThat(problems.getFirst().effect())
-                .isEqualTo("Writes with acks=all to orders-0 are refused: 7 so far.");
+                .isEqualTo("Writes with acks=all to orders-0 are rejected: 7 so far.");
         assertThat(problems.getFirst().advice()).isEqualTo("Start brokers 2, 3.");
     }
 
@@ -106,7 +107,7 @@ class HealthReportTest {
     void aBrokerThatIsUpAndLacksRecordsCatchesUp() {
         assertThat(problems(facts(List.of(1, 2), List.of(), Map.of(), Map.of())))
                 .extracting(Problem::what)
-                .containsExactly("Broker 3 lacks records of 1 partition");
+                .containsExactly("Broker 3 is out of sync on 1 partition");
     }
 
     @Test

@@ -36,7 +36,7 @@ class HealthSentencesTest {
                         counts(3, 2, 1, 12, 2),
                         List.of(2),
                         List.of(
-                                finding(Harm.WRITES_REFUSED, "broker 3 refuses writes"),
+                                finding(Harm.WRITES_REFUSED, "broker 3 is rejecting writes"),
                                 finding(Harm.GROUP_BEHIND, "group billing: lag 42 s"),
                                 finding(Harm.GROUP_BEHIND, "group slow: lag 2 h")));
         assertThat(health.level()).isEqualTo("bad");
@@ -45,7 +45,7 @@ class HealthSentencesTest {
                 .containsExactly(
                         "1 partition is offline (no leader)",
                         "2 partitions are below min.insync.replicas: writes with acks=all fail",
-                        "broker 3 refuses writes",
+                        "broker 3 is rejecting writes",
                         "broker 2 is down",
                         "12 under-replicated partitions",
                         "group billing: lag 42 s",
@@ -72,7 +72,7 @@ class HealthSentencesTest {
                 .startsWith("broker 1: log directory /a is offline")
                 .contains(
                         "broker 2: 4 % disk space left in /b",
-                        "broker 3 does not answer this gateway");
+                        "broker 3 does not respond to this gateway");
     }
 
     @Test
@@ -80,7 +80,8 @@ class HealthSentencesTest {
         Health health = HealthSentences.of(FINE, List.of(), List.of(), false, Map.of(), List.of());
         assertThat(health.level()).isEqualTo("bad");
         assertThat(health.sentences().getFirst())
-                .isEqualTo("no active controller answers: topics and settings cannot be changed");
+                .isEqualTo(
+                        "no active controller is responding: topics and settings cannot be changed");
     }
 
     @Test

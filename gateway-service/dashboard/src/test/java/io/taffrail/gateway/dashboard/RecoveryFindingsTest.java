@@ -24,7 +24,8 @@ class RecoveryFindingsTest {
                 .singleElement()
                 .extracting(Finding::brief)
                 .isEqualTo(
-                        "orders-0: a replica is incomplete, and the election waits for a report from broker 3 (docs/RECOVERY.md)");
+                        "orders-0: a replica is incomplete, and the election is waiting for a report from broker 3"
+                                + " (docs/RECOVERY.md)");
     }
 
     @Test

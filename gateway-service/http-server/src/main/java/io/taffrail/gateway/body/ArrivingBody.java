@@ -49,8 +49,7 @@ final class ArrivingBody {
                             "Too slow",
                             "the client sent nothing for "
                                     + SILENT_TICKS_MAX
-                                    + " s while others waited for the memory of its body: send it"
-                                    + " again, or in parts",
+                                    + " s while other requests were waiting for the memory of its body: send it again, or in parts",
                             true));
         }
     }

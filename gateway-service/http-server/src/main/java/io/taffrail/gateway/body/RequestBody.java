@@ -128,11 +128,11 @@ public final class RequestBody {
         String name = encoding(encoding).name().toLowerCase(Locale.ROOT);
         return new ProblemException(
                 Problem.badRequest(
-                        "the body says Content-Encoding: "
+                        "the body has Content-Encoding: "
                                 + name
-                                + " and is not whole "
+                                + " but is not complete, valid "
                                 + name
-                                + ": pack it so, or leave out the header"));
+                                + ": compress it accordingly, or omit the header"));
     }
 
     private static ContentEncoding encoding(@Nullable String encoding) {
@@ -175,9 +175,8 @@ public final class RequestBody {
                 Problem.tooLarge(
                         "the body "
                                 + what
-                                + " than the limit, which is "
+                                + " than the limit of "
                                 + bytesMax
-                                + " bytes: send it in parts, or raise"
-                                + " taffrail.gateway.body-bytes-max"));
+                                + " bytes: send it in parts, or increase taffrail.gateway.body-bytes-max"));
     }
 }

@@ -91,10 +91,9 @@ public final class TextBody {
         } catch (IllegalArgumentException e) {
             throw new ProblemException(
                     Problem.unsupportedMediaType(
-                            "charset "
+                            "unknown charset "
                                     + charset.group(1)
-                                    + " is not known: send UTF-8, or name one such as utf-16 or"
-                                    + " windows-1252"));
+                                    + ": send UTF-8, or specify one such as utf-16 or windows-1252"));
         }
     }
 
@@ -230,10 +229,9 @@ public final class TextBody {
             } catch (CharacterCodingException e) {
                 throw new ProblemException(
                         Problem.badRequest(
-                                "the body is not the "
+                                "the body is not valid "
                                         + charset.name()
-                                        + " that its first bytes or its Content-Type say: save it"
-                                        + " as UTF-8, or name its charset"));
+                                        + ", which its first bytes or its Content-Type indicate: save it as UTF-8, or specify its charset"));
             }
             if (count < 0) {
                 return false;

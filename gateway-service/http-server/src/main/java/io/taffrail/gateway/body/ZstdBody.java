@@ -32,7 +32,7 @@ final class ZstdBody extends FilterInputStream {
         try {
             return super.read(bytes, from, length);
         } catch (ZstdIOException e) {
-            var unreadable = new ZipException("no zstd: " + e.getMessage());
+            var unreadable = new ZipException("invalid zstd data: " + e.getMessage());
             unreadable.initCause(e);
             throw unreadable;
         }

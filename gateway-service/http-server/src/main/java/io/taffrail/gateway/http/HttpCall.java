@@ -74,7 +74,7 @@ public final class HttpCall {
         if (request.getAttribute(CALLER) instanceof CallerAccess caller) {
             return caller;
         }
-        throw new IllegalStateException("it is not known whose request this is");
+        throw new IllegalStateException("the request has no caller");
     }
 
     /** Who has sent the request that this thread answers in a controller of Spring's. */
@@ -83,7 +83,7 @@ public final class HttpCall {
                 instanceof ServletRequestAttributes now) {
             return caller(now.getRequest());
         }
-        throw new IllegalStateException("this thread answers no HTTP request");
+        throw new IllegalStateException("this thread is not handling an HTTP request");
     }
 
     /** As Kafka clients have one, for quotas; empty without one. */
@@ -282,7 +282,9 @@ public final class HttpCall {
         } catch (IllegalArgumentException e) {
             throw new ProblemException(
                     Problem.badRequest(
-                            "'" + text + "' has a % that no two hexadecimal digits follow"));
+                            "'"
+                                    + text
+                                    + "' has a % that is not followed by two hexadecimal digits"));
         }
         if (!Utf8.isValid(bytes, 0, bytes.length)) {
             throw new ProblemException(

@@ -54,7 +54,7 @@ public record Problem(
     }
 
     public static Problem unauthorized(String detail) {
-        return new Problem(401, 40101, "unauthorized", "Not signed in", detail, false);
+        return new Problem(401, 40101, "unauthorized", "Not authenticated", detail, false);
     }
 
     public static Problem notFound(String detail) {
@@ -69,7 +69,7 @@ public record Problem(
     /** Where only JSON is taken. */
     public static Problem isNotJson(@Nullable String contentType) {
         return unsupportedMediaType(
-                "Content-Type " + contentType + " is not understood here: use application/json");
+                "Content-Type " + contentType + " is not supported: use application/json");
     }
 
     public static Problem tooLarge(String detail) {
@@ -89,7 +89,7 @@ public record Problem(
                 429,
                 42901,
                 "over-quota",
-                "Over the quota",
+                "Quota exceeded",
                 detail,
                 true,
                 Math.ceilDiv(waitMs, MS_PER_S));
@@ -170,7 +170,7 @@ public record Problem(
                     UNKNOWN_MEMBER_ID,
                     STALE_MEMBER_EPOCH,
                     UNSUPPORTED_VERSION ->
-                    new Problem(409, 409, "conflict", "Not in this state", detail, false);
+                    new Problem(409, 409, "conflict", "Invalid state", detail, false);
             case REQUEST_TIMED_OUT ->
                     new Problem(504, RETRIABLE, "timed-out", "Timed out", detail, true);
             case BROKER_NOT_AVAILABLE ->

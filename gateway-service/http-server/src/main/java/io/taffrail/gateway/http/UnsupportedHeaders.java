@@ -49,15 +49,14 @@ public final class UnsupportedHeaders extends HttpFilter {
     private static @Nullable String rejection(HttpServletRequest request) {
         if (isUnsupported(request, "Idempotency-Key", IDEMPOTENT)) {
             return route(request)
-                    + " does not support Idempotency-Key, which applies only to writes of records:"
-                    + " leave it out";
+                    + " does not support Idempotency-Key, which applies only to record writes: omit the header";
         }
         for (String header : CONDITIONS) {
             if (isUnsupported(request, header, CONDITIONAL)) {
                 return route(request)
                         + " does not support "
                         + header
-                        + ": leave it out, or write to /topics/{topic}/table/{key}";
+                        + ": omit the header, or write to /topics/{topic}/table/{key}";
             }
         }
         // RFC 9110, 14.5: the part would be stored as the whole.

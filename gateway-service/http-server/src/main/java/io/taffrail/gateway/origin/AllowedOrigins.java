@@ -43,8 +43,8 @@ public final class AllowedOrigins {
                         SETTING
                                 + " "
                                 + text
-                                + " is not an origin: write scheme://host[:port] without a path, such"
-                                + " as https://app.example.com, or * for all");
+                                + " is not an origin: use scheme://host[:port] without a path, such as"
+                                + " https://app.example.com, or * for all");
             }
             origins.add(origin);
         }

@@ -77,7 +77,7 @@ public final class ClientAddress {
                             PREFIX
                                     + " "
                                     + prefix
-                                    + " is not a path: have the proxy send one such as /kafka"));
+                                    + " is not a path: configure the proxy to send one such as /kafka"));
         }
         return prefix.toString();
     }
@@ -105,9 +105,9 @@ public final class ClientAddress {
                             .collect(Collectors.joining(", "));
             throw new ProblemException(
                     Problem.badRequest(
-                            "no address comes of "
+                            "cannot derive an address from "
                                     + sent
-                                    + ": have the proxy send a host and a number as its port"));
+                                    + ": configure the proxy to send a host and a numeric port"));
         }
     }
 

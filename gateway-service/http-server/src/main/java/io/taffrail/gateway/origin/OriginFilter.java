@@ -108,24 +108,24 @@ public final class OriginFilter extends HttpFilter {
 
     private static String elsewhere(@Nullable String origin) {
         if (origin == null || origin.equals(AllowedOrigins.NONE)) {
-            return "a page without an origin may not change anything or open a socket here:"
-                    + " serve it from a web server, and add its origin to "
+            return "a page without an origin is not allowed to make changes or open a socket: serve it from a"
+                    + " web server, and add its origin to "
                     + REMEDY;
         }
         return "a page from "
                 + origin
-                + " may not change anything or open a socket here: add "
+                + " is not allowed to make changes or open a socket: add "
                 + origin
                 + " to "
                 + REMEDY
-                + "; if it is this node's own page, have the proxy send X-Forwarded-Host";
+                + "; if it is this node's own page, configure the proxy to send X-Forwarded-Host";
     }
 
     private static String strange(HttpServletRequest request) {
         String host = request.getHeader("Host");
-        return "this node accepts connections of this machine only, and "
+        return "this node accepts only local connections, and "
                 + host
-                + " may be a name that another person controls: use localhost:"
+                + " may be a name that someone else controls: use localhost:"
                 + request.getLocalPort()
                 + ", or add http://"
                 + host

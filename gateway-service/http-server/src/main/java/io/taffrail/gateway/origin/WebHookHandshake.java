@@ -36,7 +36,7 @@ final class WebHookHandshake {
                     Problem.badRequest(
                             "WebHook-Request-Rate "
                                     + rate
-                                    + " is not a number of requests per minute: send one from 1"));
+                                    + " is not a number of requests per minute: use 1 or more"));
         }
         response.setHeader("WebHook-Allowed-Origin", sender);
         response.setHeader("WebHook-Allowed-Rate", "*");

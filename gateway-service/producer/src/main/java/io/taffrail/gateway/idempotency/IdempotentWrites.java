@@ -90,8 +90,7 @@ public final class IdempotentWrites {
             return CompletableFuture.completedFuture(
                     Answer.refused(
                             Rejection.THROTTLING_QUOTA_EXCEEDED,
-                            "the gateway has too many requests with an Idempotency-Key: try again"
-                                    + " in a second"));
+                            "the gateway has too many requests with an Idempotency-Key: retry in a second"));
         }
         return sending.answer;
     }
@@ -132,7 +131,7 @@ public final class IdempotentWrites {
                     ? CompletableFuture.completedFuture(
                             Answer.refused(
                                     Rejection.COORDINATOR_NOT_AVAILABLE,
-                                    "no gateway has the idempotency key yet: try again"))
+                                    "no gateway owns the idempotency key yet: retry"))
                     : others.send(owner, write, ports.limits().deliveryTimeoutMs() / 2);
         }
 

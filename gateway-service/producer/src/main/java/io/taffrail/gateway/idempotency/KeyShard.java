@@ -153,7 +153,7 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
             answer.complete(
                     Answer.refused(
                             Rejection.INVALID_REQUEST,
-                            "the records that another gateway has passed on cannot be read: "
+                            "cannot read the records forwarded by another gateway: "
                                     + unreadable.getMessage()));
             return;
         }

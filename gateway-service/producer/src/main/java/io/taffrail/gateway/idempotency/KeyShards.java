@@ -99,7 +99,7 @@ public final class KeyShards {
             answer.complete(
                     Answer.refused(
                             Rejection.COORDINATOR_NOT_AVAILABLE,
-                            "gateway " + nodeId + " has too much to do: try later"));
+                            "gateway " + nodeId + " is overloaded: retry later"));
         }
         return answer;
     }
@@ -112,7 +112,7 @@ public final class KeyShards {
                             Rejection.NOT_COORDINATOR,
                             "gateway "
                                     + nodeId
-                                    + " does not have partition "
+                                    + " does not own partition "
                                     + write.partition()
                                     + " of the idempotency keys"));
         } else {

@@ -38,7 +38,7 @@ final class KeyTopic {
     private volatile Rejected obstacle =
             new Rejected(
                     Rejection.LEADER_NOT_AVAILABLE,
-                    "topic " + IdempotencyTopic.NAME + " is being created: try again");
+                    "topic " + IdempotencyTopic.NAME + " is being created: retry");
 
     KeyTopic(ClusterMetadata metadata, ClusterAdmin admin) {
         this.metadata = metadata;

@@ -11,8 +11,7 @@ final class Refusals {
     static Rejected underWay() {
         return new Rejected(
                 Rejection.DUPLICATE_RESOURCE,
-                "another request with this Idempotency-Key is under way: send it again in a second"
-                        + " to get its answer");
+                "another request with this Idempotency-Key is in progress: retry in a second to get its response");
     }
 
     /** The result of a lookup, in the code that earlier releases return for empty content. */
@@ -23,14 +22,15 @@ final class Refusals {
     static Rejected ofAnother() {
         return new Rejected(
                 Rejection.INVALID_RECORD,
-                "this Idempotency-Key belongs to another request, with another path, header or"
-                        + " body, or from before one of its topics was recreated: use a new key for each request, and the old one to repeat it");
+                "this Idempotency-Key was used for a request with a different path, header or body, or"
+                        + " before one of its topics was recreated: use a new key for each request, and reuse a key"
+                        + " only to retry");
     }
 
     static Rejected full(KeyMemory memory) {
         return new Rejected(
                 Rejection.THROTTLING_QUOTA_EXCEEDED,
-                "no room for another Idempotency-Key: the keys of this gateway take "
+                "cannot store another Idempotency-Key: the keys of this gateway use "
                         + memory.takenBytes()
                         + " of at most "
                         + memory.bytesMax()
@@ -42,8 +42,8 @@ final class Refusals {
     static Rejected undecided(Rejected last) {
         return new Rejected(
                 Rejection.REQUEST_TIMED_OUT,
-                "it is not known yet whether the records were written: send the same request with"
-                        + " the same Idempotency-Key again, which writes them once ("
+                "it is not yet known whether the records were written: retry the same request with the same"
+                        + " Idempotency-Key, which writes them exactly once ("
                         + last.message()
                         + ")");
     }

@@ -301,24 +301,24 @@ public final class BatchingProducer {
     private Rejected bufferFull() {
         return new Rejected(
                 Rejection.THROTTLING_QUOTA_EXCEEDED,
-                "the gateway holds "
+                "the gateway is buffering "
                         + budget.takenBytes()
                         + " of "
                         + budget.limitBytes()
-                        + " bytes of unacknowledged records: try again in a second");
+                        + " bytes of unacknowledged records: retry in a second");
     }
 
     /** The refusal of a record that is too large for its topic. */
     public static Rejected tooLarge(TopicImage topic, long weight, int limit) {
         return new Rejected(
                 Rejection.MESSAGE_TOO_LARGE,
-                "the record takes "
+                "the record has "
                         + weight
-                        + " bytes and topic "
+                        + " bytes, but topic "
                         + topic.name()
-                        + " takes "
+                        + " accepts at most "
                         + limit
-                        + ": send less, or raise the topic's max.message.bytes (and segment.bytes, if lower)");
+                        + ": send a smaller record, or increase the topic's max.message.bytes (and segment.bytes, if lower)");
     }
 
     private static Rejected noSuchPartition(TopicImage topic, int partition) {
@@ -328,7 +328,7 @@ public final class BatchingProducer {
                         + topic.name()
                         + " has no partition "
                         + partition
-                        + ": it has 0 to "
+                        + ": use a partition from 0 to "
                         + (topic.partitions().size() - 1));
     }
 }

@@ -37,7 +37,7 @@ public final class RecordEnvelope {
         }
 
         Malformed(JsonFault fault) {
-            super("not JSON at " + fault, null, false, false);
+            super("invalid JSON at " + fault, null, false, false);
             this.fault = fault;
         }
 
@@ -45,7 +45,7 @@ public final class RecordEnvelope {
         public String inText(int linesBefore) {
             return fault == null
                     ? "line " + (linesBefore + 1) + ": " + getMessage()
-                    : "not JSON at " + fault.behind(linesBefore, 0);
+                    : "invalid JSON at " + fault.behind(linesBefore, 0);
         }
     }
 
@@ -67,8 +67,8 @@ public final class RecordEnvelope {
                 throw new Malformed(fault);
             }
             throw new Malformed(
-                    "the record is not a JSON object: write {\"key\":..,\"value\":..}, or send values"
-                            + " alone with mode=value");
+                    "the record is not a JSON object: use {\"key\":..,\"value\":..}, or send bare values with"
+                            + " mode=value");
         }
         DataFormat keyFormat = DataFormat.AUTO;
         DataFormat valueFormat = DataFormat.AUTO;
@@ -137,13 +137,12 @@ public final class RecordEnvelope {
             throw new Malformed(
                     "\""
                             + stranger
-                            + "\" is not a member of a record, and there is no \"value\": write"
-                            + " {\"key\":..,\"value\":..}, and \"value\":null for a tombstone");
+                            + "\" is not a record field, and \"value\" is missing: use {\"key\":..,\"value\":..}, with"
+                            + " \"value\":null for a tombstone");
         }
         if (!hasKey) {
             throw new Malformed(
-                    "the record has neither \"key\" nor \"value\": write"
-                            + " {\"key\":..,\"value\":..}");
+                    "the record has neither \"key\" nor \"value\": use {\"key\":..,\"value\":..}");
         }
     }
 
@@ -197,7 +196,7 @@ public final class RecordEnvelope {
             return List.of();
         }
         if (!member.isObject()) {
-            throw new Malformed("\"headers\" is not an object: write {\"name\":\"value\"}");
+            throw new Malformed("\"headers\" is not an object: use {\"name\":\"value\"}");
         }
         List<RecordHeader> headers = new ArrayList<>();
         JsonObject each = member.object();
@@ -216,7 +215,7 @@ public final class RecordEnvelope {
             throw new Malformed(
                     "\"partition\" is "
                             + member.text()
-                            + ": give a number from 0, or leave it out");
+                            + ": use a non-negative integer, or omit it");
         }
         return number.intValue();
     }
@@ -227,8 +226,7 @@ public final class RecordEnvelope {
             throw new Malformed(
                     "\"timestamp\" is "
                             + member.text()
-                            + ": give milliseconds since 1970, or a time such as"
-                            + " 2026-11-20T10:00:00Z");
+                            + ": use milliseconds since the epoch, or a time such as 2026-11-20T10:00:00Z");
         }
         return timestampMs;
     }

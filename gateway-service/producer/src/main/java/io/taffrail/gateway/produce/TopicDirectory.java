@@ -116,7 +116,7 @@ public final class TopicDirectory {
                     name.equals(IdempotencyTopic.NAME) || CoordinatedTopics.contains(name)
                             ? new Rejected(
                                     Rejection.INVALID_TOPIC_EXCEPTION,
-                                    "only gateways write to " + name + ": use another topic")
+                                    "only gateways can write to " + name + ": use another topic")
                             : caller.overQuota(QuotaKey.PRODUCER_BYTE_RATE);
         }
         if (objection != null) {
@@ -170,12 +170,11 @@ public final class TopicDirectory {
                 ? null
                 : new Rejected(
                         Rejection.INVALID_TIMESTAMP,
-                        "the timestamp "
+                        "timestamp "
                                 + record.timestampMs()
-                                + " is too far from now for topic "
+                                + " is too far from the current time for topic "
                                 + topic
-                                + ": see message.timestamp.before.max.ms and"
-                                + " message.timestamp.after.max.ms");
+                                + ": see message.timestamp.before.max.ms and message.timestamp.after.max.ms");
     }
 
     /** The settings of the cluster as this node sees them now. */
@@ -282,9 +281,9 @@ public final class TopicDirectory {
                         Rejection.LEADER_NOT_AVAILABLE,
                         "topic "
                                 + name
-                                + " was created and has had no leaders for "
+                                + " was created but has no leaders after "
                                 + creationTimeoutMs
-                                + " ms: see whether a broker is up, and try again");
+                                + " ms: check that a broker is up, and retry");
     }
 
     private static @Nullable TopicImage ready(MetadataImage image, String name) {

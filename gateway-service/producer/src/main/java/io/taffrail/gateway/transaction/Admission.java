@@ -147,17 +147,20 @@ public final class Admission {
                 ? null
                 : new Rejected(
                         Rejection.UNKNOWN_TOPIC_OR_PARTITION,
-                        "there is no partition " + partition + ", whose offset is to be committed");
+                        "cannot commit an offset for partition "
+                                + partition
+                                + ", which does not exist");
     }
 
     private @Nullable Rejected objection(int recordCount) {
         if (recordCount > RECORDS_MAX) {
             return new Rejected(
                     Rejection.RECORD_LIST_TOO_LARGE,
-                    recordCount
-                            + " records are to be written as a whole, and "
+                    "the atomic write has "
+                            + recordCount
+                            + " records, but the limit is "
                             + RECORDS_MAX
-                            + " can be: send them in several requests");
+                            + ": send them in several requests");
         }
         return objection(topics.image());
     }
@@ -169,11 +172,11 @@ public final class Admission {
                 ? null
                 : new Rejected(
                         Rejection.UNSUPPORTED_VERSION,
-                        "transactions need "
+                        "transactions require "
                                 + RulesLevels.FEATURE
-                                + " "
+                                + " level "
                                 + RulesLevels.TRANSACTIONS
-                                + ", and this cluster is at "
+                                + ", but this cluster is at level "
                                 + level
                                 + ": run kafka-features upgrade once all nodes are upgraded");
     }
@@ -195,7 +198,7 @@ public final class Admission {
     private static Rejected ofRecord(int number, Rejected why) {
         return new Rejected(
                 why.reason(),
-                "record " + number + ", and with it all others: " + why.message(),
+                "record " + number + " failed, and all others with it: " + why.message(),
                 why.waitMs());
     }
 }

@@ -30,7 +30,7 @@ public final class GroupCommit<W extends WaitingWrite> {
     private Rejected obstacle =
             new Rejected(
                     Rejection.REQUEST_TIMED_OUT,
-                    "other transactions took too long, and this one was not begun: try again");
+                    "this transaction was not started, because other transactions took too long: retry");
     private boolean isGathering;
     private boolean isWaiting;
     private boolean isAwake;
@@ -294,15 +294,16 @@ public final class GroupCommit<W extends WaitingWrite> {
     private Rejected full() {
         return new Rejected(
                 Rejection.THROTTLING_QUOTA_EXCEEDED,
-                "the gateway holds "
+                "the gateway is buffering "
                         + line.bytes()
-                        + " bytes of writes that wait for a transaction, and takes "
+                        + " bytes of writes that are waiting for a transaction, and the limit is "
                         + ports.limits().waitingBytesMax()
-                        + ": try again in a second");
+                        + ": retry in a second");
     }
 
     private static Rejected gone() {
         return new Rejected(
-                Rejection.NOT_COORDINATOR, "another gateway does this now: ask that one");
+                Rejection.NOT_COORDINATOR,
+                "another gateway now handles this request: send it there");
     }
 }

@@ -61,8 +61,7 @@ public final class TransactionPool {
             answer.complete(
                     Answer.refused(
                             Rejection.THROTTLING_QUOTA_EXCEEDED,
-                            "the gateway has too many transactions to run: try again in a"
-                                    + " second"));
+                            "the gateway has too many pending transactions: retry in a second"));
         }
         return answer;
     }
@@ -115,8 +114,7 @@ public final class TransactionPool {
                             Rejection.REQUEST_TIMED_OUT,
                             "it is not known whether the transaction was committed ("
                                     + why.message()
-                                    + "): look for its records before you send it again, or send"
-                                    + " an Idempotency-Key with such requests");
+                                    + "): check for its records before you retry, or send such requests with an Idempotency-Key");
             group.forEach(write -> write.answer.complete(Answer.refused(unknown)));
         }
     }

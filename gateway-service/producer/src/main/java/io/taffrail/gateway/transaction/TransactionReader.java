@@ -43,14 +43,14 @@ public final class TransactionReader {
                         offsets == null ? Map.of() : offsets(bytes, offsets));
         if (write.records().isEmpty() && write.nextOffsets().isEmpty()) {
             throw new IllegalArgumentException(
-                    "the transaction has neither records nor offsets: write " + RECORDS);
+                    "the transaction has neither records nor offsets: use " + RECORDS);
         }
         return write;
     }
 
     private static List<TopicRecord> records(byte[] bytes, JsonObject member, long nowMs) {
         if (!member.isArray()) {
-            throw new IllegalArgumentException("\"records\" is not a list: write " + RECORDS);
+            throw new IllegalArgumentException("\"records\" is not an array: use " + RECORDS);
         }
         List<TopicRecord> records = new ArrayList<>();
         JsonArray each = member.array();
@@ -74,12 +74,12 @@ public final class TransactionReader {
             }
         }
         throw new IllegalArgumentException(
-                "record " + number + " has no topic: write {\"topic\":\"name\",\"value\":..}");
+                "record " + number + " has no topic: use {\"topic\":\"name\",\"value\":..}");
     }
 
     private static Map<String, Map<TopicPartition, Long>> offsets(byte[] bytes, JsonObject member) {
         if (!member.isObject()) {
-            throw new IllegalArgumentException("\"offsets\" is not an object: write " + OFFSETS);
+            throw new IllegalArgumentException("\"offsets\" is not an object: use " + OFFSETS);
         }
         Map<String, Map<TopicPartition, Long>> byGroup = new HashMap<>();
         JsonObject groups = member.object();
@@ -92,7 +92,10 @@ public final class TransactionReader {
             }
             if (!groups.isArray()) {
                 throw new IllegalArgumentException(
-                        "the offsets of group " + groups.name() + " are no list: write " + OFFSETS);
+                        "the offsets of group "
+                                + groups.name()
+                                + " are not an array: use "
+                                + OFFSETS);
             }
             Map<TopicPartition, Long> next = new HashMap<>();
             JsonArray each = groups.array();
@@ -108,7 +111,8 @@ public final class TransactionReader {
 
     private static void place(byte[] bytes, JsonArray at, Map<TopicPartition, Long> next) {
         if (!at.isObject()) {
-            throw new IllegalArgumentException("offset " + at.text() + " is no object: " + OFFSETS);
+            throw new IllegalArgumentException(
+                    "offset " + at.text() + " is not an object: use " + OFFSETS);
         }
         String topic = null;
         long partition = -1;
@@ -121,9 +125,9 @@ public final class TransactionReader {
                 case "offset" -> offset = number(members);
                 default ->
                         throw new IllegalArgumentException(
-                                "\""
+                                "unknown field \""
                                         + members.name()
-                                        + "\" is not known to an offset: use "
+                                        + "\" in an offset: use "
                                         + String.join(", ", PLACE.stream().sorted().toList()));
             }
         }
@@ -131,7 +135,7 @@ public final class TransactionReader {
             throw new IllegalArgumentException(
                     "offset "
                             + at.text()
-                            + " needs a topic, and a partition and an offset from 0: write "
+                            + " requires a topic and a non-negative partition and offset: use "
                             + OFFSETS);
         }
         if (offset == Long.MAX_VALUE) {

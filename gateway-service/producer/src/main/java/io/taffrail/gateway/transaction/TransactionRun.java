@@ -222,11 +222,11 @@ final class TransactionRun {
                     try {
                         step.run();
                     } catch (RuntimeException bug) {
-                        LOG.error("a transaction of {} met a bug", id, bug);
+                        LOG.error("unexpected error in a transaction of {}", id, bug);
                         var why =
                                 new Rejected(
                                         Rejection.UNKNOWN_SERVER_ERROR,
-                                        "the gateway failed; its log says why");
+                                        "internal error in the gateway; see its log");
                         end(new Ended(Result.UNKNOWN, null, Trouble.ofAll(why)));
                     }
                 });

@@ -72,7 +72,7 @@ record Trouble(Rejected why, @Nullable TopicPartition partition, @Nullable Commi
                         : "one of the records " + String.join(", ", records);
         return new Rejected(
                 why.reason(),
-                which + ", for " + partition + ", and with it all others: " + why.message(),
+                which + " for " + partition + " failed, and all others with it: " + why.message(),
                 why.waitMs());
     }
 

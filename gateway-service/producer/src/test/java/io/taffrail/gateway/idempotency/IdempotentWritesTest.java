@@ -212,7 +212,7 @@ class IdempotentWritesTest {
         Rejected why = refusal(answers.getLast());
 
         assertThat(why.reason()).isEqualTo(Rejection.THROTTLING_QUOTA_EXCEEDED);
-        assertThat(why.message()).contains("larger heap");
+        assertThat(why.message()).contains("increase the gateway's heap");
         assertThat(written(write(one, "k0", "x")).isRepeated()).isTrue();
     }
 
@@ -303,7 +303,8 @@ class IdempotentWritesTest {
             retries.add(write(small, "k" + i, "x"));
         }
 
-        assertThat(refusal(retries.getLast()).message()).contains("no room");
+        assertThat(refusal(retries.getLast()).message())
+                .contains("cannot store another Idempotency-Key");
         assertThat(gateways.transactions.committed(ORDERS)).hasSize(400);
         assertThat(small.shards.keyBytes()).isLessThanOrEqualTo(gateways.keyBytesMax);
     }

@@ -80,15 +80,14 @@ class RecordFormsTest {
         needs = new SchemaNeeds(SchemaNeed.NONE, SchemaNeed.OF_TOPIC);
         assertThat(objection("1"))
                 .isEqualTo(
-                        "the value has no schema, which the topic's settings ask for: register one under"
-                                + " t-value");
+                        "the value has no schema, but the topic's settings require one: register one under t-value");
         int id = schemas.add("t-value", "\"int\"");
         String encoded = "\0\0\0\0" + (char) id;
         assertThat(encode(encoded + (char) 2)).isInstanceOf(Answer.Given.class);
-        assertThat(objection(encoded)).contains("does not fit schema " + id);
+        assertThat(objection(encoded)).contains("does not match schema " + id);
         int other = schemas.add("other-value", "\"long\"");
         assertThat(objection("\0\0\0\0" + (char) other + (char) 2))
-                .contains("has schema " + other, "one of subject t-value");
+                .contains("has schema " + other, "a schema of subject t-value");
         needs = SchemaNeeds.NONE;
         assertThat(encode(encoded)).isInstanceOf(Answer.Given.class);
     }

@@ -45,20 +45,21 @@ public record ConnectionBound(String kind, String setting, int max, Cause cause)
                             42901,
                             "too-many-" + kind,
                             "Too many " + kind,
-                            open + "which is its limit: try another, or raise " + setting,
+                            open
+                                    + "which is its limit: use another gateway, or increase "
+                                    + setting,
                             true);
             case HEAP ->
                     Problem.overloaded(
                             open
-                                    + "as many as its heap has room for: try another, or give it a"
-                                    + " larger heap (TAFFRAIL_HEAP); "
+                                    + "the most that its heap allows: use another gateway, or increase the heap (TAFFRAIL_HEAP); "
                                     + setting
-                                    + " sets another limit");
+                                    + " overrides this limit");
             case FILES ->
                     Problem.overloaded(
                             open
-                                    + "as many as its process may open files for: try another, or"
-                                    + " raise that limit (ulimit -n)");
+                                    + "the most that its open file limit allows: use another gateway, or increase that limit"
+                                    + " (ulimit -n)");
         };
     }
 }

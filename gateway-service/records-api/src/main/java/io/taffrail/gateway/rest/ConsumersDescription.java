@@ -15,9 +15,9 @@ import io.swagger.v3.oas.models.responses.ApiResponses;
 final class ConsumersDescription {
 
     private static final String RETRY =
-            "the number that the batch is to have, which counts the polls from 1: that of the last"
-                    + " one (header Kafka-Batch) gives the same records again, the number after it"
-                    + " the next. A client that always sends it can repeat a poll whose answer was lost";
+            "the number of the batch to return, counting polls from 1. The number of the last batch"
+                    + " (header Kafka-Batch) returns the same records again, and the following number returns the"
+                    + " next batch. A client that always sends it can retry a poll whose response was lost";
 
     private ConsumersDescription() {}
 
@@ -27,57 +27,83 @@ final class ConsumersDescription {
                 new PathItem()
                         .post(
                                 operation(
-                                                "Make a consumer",
-                                                "Makes an instance: name, format (binary, json,"
-                                                        + " text, avro, jsonschema, protobuf),"
-                                                        + " auto.offset.reset,"
-                                                        + " auto.commit.enable, isolation.level,"
-                                                        + " fetch.min.bytes,"
+                                                "Create a consumer",
+                                                "Creates a consumer instance. Fields: name, format (binary, json, text, avro, jsonschema,"
+                                                        + " protobuf), auto.offset.reset, auto.commit.enable, isolation.level, fetch.min.bytes,"
                                                         + " consumer.request.timeout.ms.",
                                                 "200")
                                         .addParametersItem(path("group"))));
-        api.path(instance(""), item().delete(operation("Delete it", "Commits and leaves.", "204")));
+        api.path(
+                instance(""),
+                item().delete(
+                                operation(
+                                        "Delete a consumer",
+                                        "Commits offsets and leaves the group.",
+                                        "204")));
         api.path(
                 instance("/subscription"),
-                item().post(operation("Subscribe", "To topics, or to a topic_pattern.", "204"))
-                        .get(operation("Subscription", "Its topics.", "200"))
+                item().post(
+                                operation(
+                                        "Subscribe",
+                                        "Subscribes to topics or to a topic_pattern.",
+                                        "204"))
+                        .get(operation("Subscription", "Returns the subscribed topics.", "200"))
                         .delete(operation("Unsubscribe", "Ends the subscription.", "204")));
         api.path(
                 instance("/assignments"),
-                item().post(operation("Assign", "Reads exactly these partitions.", "204"))
-                        .get(operation("Assignments", "The partitions that it reads.", "200")));
+                item().post(
+                                operation(
+                                        "Assign",
+                                        "Assigns exactly these partitions to the consumer.",
+                                        "204"))
+                        .get(operation("Assignments", "Returns the assigned partitions.", "200")));
         api.path(
                 instance("/records"),
                 item().get(
                                 operation(
                                                 "Poll",
-                                                "The next records. With auto commit they count as"
-                                                        + " processed when the next poll comes.",
+                                                "Returns the next records. With auto commit, they count as processed at the next poll.",
                                                 "200")
-                                        .addParametersItem(query("timeout", "ms to wait, to 60000"))
                                         .addParametersItem(
-                                                query("max_bytes", "of the answer, to 64 MiB"))
+                                                query(
+                                                        "timeout",
+                                                        "how long to wait, in ms; up to 60000"))
+                                        .addParametersItem(
+                                                query(
+                                                        "max_bytes",
+                                                        "the maximum response size; up to 64 MiB"))
                                         .addParametersItem(query("retry", RETRY))));
         api.path(
                 instance("/offsets"),
                 item().post(
                                 operation(
                                         "Commit",
-                                        "Offsets of the last records processed; without a body,"
-                                                + " all that was delivered.",
+                                        "Commits the offsets of the last processed records; without a body, commits everything that"
+                                                + " was delivered.",
                                         "200"))
                         .get(
-                                operation("Committed", "Of the partitions in body or query.", "200")
+                                operation(
+                                                "Committed",
+                                                "Returns the committed offsets of the partitions in the body or query.",
+                                                "200")
                                         .addParametersItem(query("partition", "topic:0"))));
         api.path(
                 instance("/positions"),
-                item().post(operation("Seek", "To offsets, or to timestamps.", "204")));
+                item().post(operation("Seek", "Seeks to offsets or timestamps.", "204")));
         api.path(
                 instance("/positions/beginning"),
-                item().post(operation("Seek to the beginning", "Of these partitions.", "204")));
+                item().post(
+                                operation(
+                                        "Seek to the beginning",
+                                        "Applies to the given partitions.",
+                                        "204")));
         api.path(
                 instance("/positions/end"),
-                item().post(operation("Seek to the end", "Of these partitions.", "204")));
+                item().post(
+                                operation(
+                                        "Seek to the end",
+                                        "Applies to the given partitions.",
+                                        "204")));
     }
 
     private static String instance(String what) {
@@ -96,12 +122,15 @@ final class ConsumersDescription {
                 .responses(
                         new ApiResponses()
                                 .addApiResponse(status, answer("done"))
-                                .addApiResponse("404", answer("40403: no such instance"))
-                                .addApiResponse("409", answer("40903: not in its state"))
+                                .addApiResponse("404", answer("40403: consumer instance not found"))
+                                .addApiResponse(
+                                        "409",
+                                        answer(
+                                                "40903: not allowed in the consumer's current state"))
                                 .addApiResponse(
                                         "503",
                                         answer(
-                                                "temporarily refused: try again after Retry-After")));
+                                                "temporarily unavailable: retry after Retry-After")));
     }
 
     private static ApiResponse answer(String description) {

@@ -130,8 +130,9 @@ final class EventRequest {
         if (!call.mediaType().equals(StructuredEvent.MEDIA_TYPE)) {
             throw new ProblemException(
                     Problem.unsupportedMediaType(
-                            call.mediaType()
-                                    + " is not an event format that is known here: use "
+                            "unsupported event format "
+                                    + call.mediaType()
+                                    + ": use "
                                     + StructuredEvent.MEDIA_TYPE
                                     + ", "
                                     + StructuredEvent.BATCH_MEDIA_TYPE
@@ -150,7 +151,7 @@ final class EventRequest {
                         400,
                         40003,
                         "bad-cloudevent",
-                        "No CloudEvent",
+                        "Not a CloudEvent",
                         String.valueOf(e.getMessage()),
                         false));
     }

@@ -60,7 +60,7 @@ final class FoundRecords implements Findings {
     @Override
     public boolean add(BatchReader record) throws CorruptBatchException {
         if (encoder == null) {
-            throw new IllegalStateException("a record came before its partition was named");
+            throw new IllegalStateException("a record arrived before its partition was announced");
         }
         if (ids != null) {
             part.raw(ids.line(record.offset() + 1));

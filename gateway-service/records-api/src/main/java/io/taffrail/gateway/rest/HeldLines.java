@@ -38,7 +38,7 @@ final class HeldLines implements RecordSource {
 
     private static ProblemException noLine() {
         return new ProblemException(
-                Problem.badRequest("the body has no line: send one record per line"));
+                Problem.badRequest("the body is empty: send one record per line"));
     }
 
     @Override

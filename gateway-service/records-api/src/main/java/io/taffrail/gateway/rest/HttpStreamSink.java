@@ -173,7 +173,7 @@ final class HttpStreamSink implements RecordSink {
                 "error",
                 new JsonBytes(96)
                         .ascii(",\"error\":{\"error_code\":410,\"message\":")
-                        .string("the client reads too slowly and asked for on_slow=close")
+                        .string("the client is reading too slowly and requested on_slow=close")
                         .raw((byte) '}'));
     }
 

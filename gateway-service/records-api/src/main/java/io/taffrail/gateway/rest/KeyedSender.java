@@ -186,7 +186,7 @@ public final class KeyedSender {
 
     private static Problem problem(Rejected why) {
         return why.reason() == Rejection.DUPLICATE_RESOURCE
-                ? new Problem(409, 409, "under-way", "Under way", why.message(), true)
+                ? new Problem(409, 409, "under-way", "In progress", why.message(), true)
                 : Problem.of(why);
     }
 }

@@ -47,8 +47,7 @@ final class NdjsonLines {
             case "record" -> new NdjsonLines(true, isSequence, request);
             default ->
                     throw new ProblemException(
-                            Problem.badRequest(
-                                    "mode=" + mode + " is not known: use value or record"));
+                            Problem.badRequest("unknown mode=" + mode + ": use value or record"));
         };
     }
 
@@ -137,11 +136,11 @@ final class NdjsonLines {
                         Problem.badRequest(
                                 "line "
                                         + (line + 1)
-                                        + ": no record separator (0x1E) begins the text, as "
+                                        + ": the text does not start with a record separator (0x1E), as "
                                         + SEQUENCE
-                                        + " has it: send lines as application/x-ndjson");
+                                        + " requires: send lines as application/x-ndjson");
             } else if (fault != null) {
-                problem = Problem.badRequest("not JSON at " + fault.behind(line, 0));
+                problem = Problem.badRequest("invalid JSON at " + fault.behind(line, 0));
             } else {
                 add(bytes, textStart, textEnd, nowMs, records);
             }
@@ -165,10 +164,10 @@ final class NdjsonLines {
         JsonFault fault =
                 isJson ? JsonFault.of(bytes, from, to) : JsonFault.ofText(bytes, from, to);
         if (fault != null) {
-            String hint = fault.isUnclosed() ? ": each line is a value by itself" : "";
+            String hint = fault.isUnclosed() ? ": each line must be a complete value" : "";
             problem =
                     Problem.badRequest(
-                            (isJson ? "not JSON at " : "no text at ")
+                            (isJson ? "invalid JSON at " : "invalid text at ")
                                     + fault.behind(line, 0)
                                     + hint);
             return;

@@ -104,7 +104,7 @@ final class OneRecord {
             // Said below.
         }
         throw new ProblemException(
-                Problem.badRequest("offset " + text + " is not a number from 0"));
+                Problem.badRequest("offset " + text + " is not a non-negative integer"));
     }
 
     private @Nullable JsonBytes find(
@@ -142,14 +142,14 @@ final class OneRecord {
         if (start == end) {
             return place + of + "the partition is empty, and its next offset is " + end;
         }
-        String bounds = "the log has the offsets " + start + " to " + (end - 1);
+        String bounds = "the log has offsets " + start + " to " + (end - 1);
         boolean isGap = offset >= start && offset < end;
         return place
                 + of
                 + bounds
                 + (isGap
-                        ? ", and this one was compacted, marks the end of a transaction, or is of"
-                                + " a transaction that is open or was aborted"
+                        ? ", and this one was compacted, is a transaction marker, or belongs to an open or aborted"
+                                + " transaction"
                         : "");
     }
 }

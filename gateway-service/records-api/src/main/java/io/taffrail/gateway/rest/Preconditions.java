@@ -48,11 +48,11 @@ record Preconditions(List<String> match, List<String> noneMatch) {
             if (end < value.length() || value.isEmpty()) {
                 throw new ProblemException(
                         Problem.badRequest(
-                                header
+                                "invalid "
+                                        + header
                                         + " "
                                         + value
-                                        + " is not understood: send the ETag of a response with its"
-                                        + " quotes, or *"));
+                                        + ": send the ETag of a response with its quotes, or *"));
             }
         }
         return tags;
@@ -97,7 +97,7 @@ record Preconditions(List<String> match, List<String> noneMatch) {
      * @param tag of the present record, or null when there is none
      */
     ProblemException failure(HttpCall call, String key, @Nullable String tag) {
-        String detail = "the key " + key + " has no record now";
+        String detail = "key " + key + " currently has no record";
         if (tag != null) {
             call.response().setHeader("ETag", tag);
             detail =
@@ -105,9 +105,9 @@ record Preconditions(List<String> match, List<String> noneMatch) {
                             ? "If-Match does not accept a weak tag: send " + tag
                             : "the record of key "
                                     + key
-                                    + " has the ETag "
+                                    + " now has the ETag "
                                     + tag
-                                    + " now: read it again, and send that";
+                                    + ": read it again, and send the new ETag";
         }
         return new ProblemException(
                 new Problem(412, 412, "precondition-failed", "Precondition failed", detail, false));
@@ -119,12 +119,11 @@ record Preconditions(List<String> match, List<String> noneMatch) {
                 409,
                 "open-transaction",
                 "Transaction open",
-                "a transaction that is still open hides the records of "
+                "an open transaction hides the records of "
                         + hidden.partition()
                         + " from offset "
                         + hidden.fromOffset()
-                        + " on, and the key may have a new one there: try again when the"
-                        + " transaction has ended",
+                        + ", and the key may have a newer record there: retry when the transaction has completed",
                 true);
     }
 

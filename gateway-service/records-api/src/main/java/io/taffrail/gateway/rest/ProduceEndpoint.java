@@ -117,8 +117,7 @@ final class ProduceEndpoint {
                     Problem.badRequest(
                             "with acks="
                                     + call.query("acks")
-                                    + " it is not known what was written, so that an"
-                                    + " Idempotency-Key has no effect: leave out one of them"));
+                                    + " writes are not confirmed, so an Idempotency-Key has no effect: omit one of them"));
         }
         return key;
     }
@@ -147,9 +146,9 @@ final class ProduceEndpoint {
         if (isTombstone && body.length > 0) {
             throw new ProblemException(
                     Problem.badRequest(
-                            "Kafka-Tombstone is true and the body has "
+                            "Kafka-Tombstone is true, but the body has "
                                     + body.length
-                                    + " bytes: send no body, or no such header"));
+                                    + " bytes: omit the body or the header"));
         }
         return ProduceRequest.of(call).record(isTombstone ? null : body, clock.nowMs());
     }
@@ -158,7 +157,8 @@ final class ProduceEndpoint {
         call.require(Operation.WRITE, ResourceKind.TOPIC, topicName);
         NewRecord tombstone = ProduceRequest.of(call).record(null, clock.nowMs());
         if (tombstone.key() == null) {
-            throw new ProblemException(Problem.badRequest("a tombstone needs a key: add ?key=.."));
+            throw new ProblemException(
+                    Problem.badRequest("a tombstone requires a key: add ?key=.."));
         }
         single(call, topic(call, topicName), tombstone, key(call));
     }

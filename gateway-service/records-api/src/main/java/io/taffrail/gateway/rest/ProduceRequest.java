@@ -45,7 +45,7 @@ public record ProduceRequest(
         Acks acks = Acks.parse(text);
         if (acks == null) {
             throw new ProblemException(
-                    Problem.badRequest("acks=" + text + " is not known: use all, 1 or 0"));
+                    Problem.badRequest("unknown acks=" + text + ": use all, 1 or 0"));
         }
         return acks;
     }
@@ -97,7 +97,7 @@ public record ProduceRequest(
             // Said below.
         }
         throw new ProblemException(
-                Problem.badRequest("partition " + text + " is not a number from 0"));
+                Problem.badRequest("partition " + text + " is not a non-negative integer"));
     }
 
     private static @Nullable Long timestamp(HttpCall call) {
@@ -114,8 +114,7 @@ public record ProduceRequest(
                     Problem.badRequest(
                             "timestamp "
                                     + text
-                                    + " is not a time: give ms since 1970, or one such as"
-                                    + " 2026-11-20T10:00:00Z"));
+                                    + " is not a valid time: use ms since the epoch, or a time such as 2026-11-20T10:00:00Z"));
         }
         return timestampMs;
     }

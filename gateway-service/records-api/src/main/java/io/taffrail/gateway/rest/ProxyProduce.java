@@ -158,10 +158,10 @@ final class ProxyProduce {
         if (format == null) {
             throw new ProblemException(
                     Problem.unsupportedMediaType(
-                            "this path takes "
+                            "this endpoint accepts "
                                     + JSON_V2
-                                    + ", and binary, text, avro, jsonschema or protobuf in place"
-                                    + " of json; to send any body as a record, post it to /topics/"
+                                    + ", or binary, text, avro, jsonschema or protobuf in place of json; to send any body as a"
+                                    + " record, post it to /topics/"
                                     + topic
                                     + "/records"));
         }
@@ -207,7 +207,8 @@ final class ProxyProduce {
         if (!JsonObject.isObject(body, 0, body.length)) {
             JsonFault fault = JsonFault.of(body, 0, body.length);
             if (fault != null) {
-                throw new ProblemException(Problem.badRequest("the body is not JSON at " + fault));
+                throw new ProblemException(
+                        Problem.badRequest("the body is not valid JSON at " + fault));
             }
             return null;
         }

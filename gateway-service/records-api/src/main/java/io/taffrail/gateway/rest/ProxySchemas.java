@@ -59,11 +59,7 @@ record ProxySchemas(@Nullable Chosen keys, @Nullable Chosen values) {
         if (id == null || id < 0 || id > Integer.MAX_VALUE) {
             throw new ProblemException(
                     Problem.unprocessable(
-                            "\""
-                                    + member.name()
-                                    + "\" is "
-                                    + member.text()
-                                    + ": give the number of a schema"));
+                            "\"" + member.name() + "\" is " + member.text() + ": use an integer"));
         }
         return id.intValue();
     }
@@ -97,7 +93,7 @@ record ProxySchemas(@Nullable Chosen keys, @Nullable Chosen values) {
                             + index
                             + " has a "
                             + what
-                            + ", and the request names no schema for it: add "
+                            + ", but the request specifies no schema for it: add "
                             + what
                             + "_schema or "
                             + what
@@ -112,6 +108,12 @@ record ProxySchemas(@Nullable Chosen keys, @Nullable Chosen values) {
 
     private static ProblemException refused(int code, String detail) {
         return new ProblemException(
-                new Problem(422, code, "schema-misfit", "No record of the schema", detail, false));
+                new Problem(
+                        422,
+                        code,
+                        "schema-misfit",
+                        "Record does not match the schema",
+                        detail,
+                        false));
     }
 }

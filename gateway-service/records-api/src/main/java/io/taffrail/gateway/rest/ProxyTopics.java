@@ -120,7 +120,7 @@ final class ProxyTopics {
                         + topic.name()
                         + " has no partition "
                         + number
-                        + ": it has 0 to "
+                        + ": use a partition from 0 to "
                         + (topic.partitions().size() - 1),
                 false);
     }

@@ -114,10 +114,9 @@ final class ReadEndpoint {
         if (group != null && group.acknowledgesItself()) {
             throw new ProblemException(
                     Problem.badRequest(
-                            "ack=manual is not possible on an HTTP stream, which cannot send acknowledgements:"
-                                    + " use /topics/"
+                            "ack=manual is not supported on an HTTP stream, which cannot send acknowledgements: use /topics/"
                                     + topics
-                                    + "/ws, or leave ack out"));
+                                    + "/ws, or omit ack"));
         }
         // A member of a group gets its partitions later, but the topics must exist now.
         Reader reader =
@@ -176,7 +175,7 @@ final class ReadEndpoint {
     }
 
     private static void refuseOrder(HttpCall call) {
-        SubscribeQuery.refuse(call, "only pages of records as JSON have an order", "order");
+        SubscribeQuery.refuse(call, "only JSON pages of records can be ordered", "order");
     }
 
     static int limit(HttpCall call) {
@@ -204,8 +203,7 @@ final class ReadEndpoint {
                     Problem.of(
                             new Rejected(
                                     Rejection.TOPIC_AUTHORIZATION_FAILED,
-                                    "a token for a page reads lists of its records: ask for"
-                                            + " /topics/"
+                                    "a browser token can only list records: use /topics/"
                                             + topic
                                             + "/records")));
         }
@@ -295,7 +293,7 @@ final class ReadEndpoint {
                 Problem.badRequest(
                         "wait="
                                 + text
-                                + " is not a time from 0 to "
+                                + " is not a duration from 0 to "
                                 + WAIT_MS_MAX / 1000
                                 + " seconds"));
     }

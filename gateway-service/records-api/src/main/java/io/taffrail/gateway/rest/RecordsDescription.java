@@ -26,12 +26,11 @@ public final class RecordsDescription implements OpenApiCustomizer {
                     + " duration such as 10m, or resume:TOKEN";
 
     private static final String CONDITION =
-            "a text, key=K, key_prefix=P, header.NAME=V, or /json/pointer with =, !=, <, <=, > or >="
-                    + " and a value";
+            "search text, key=K, key_prefix=P, header.NAME=V, or /json/pointer with =, !=, <, <=, > or"
+                    + " >= and a value";
 
     static final String ISOLATION =
-            "committed (default) for no records of open and aborted transactions, or uncommitted for"
-                    + " all";
+            "committed (default) excludes records of open and aborted transactions; uncommitted includes them";
 
     @Override
     public void customise(OpenAPI api) {
@@ -64,12 +63,12 @@ public final class RecordsDescription implements OpenApiCustomizer {
                         .addParametersItem(
                                 query(
                                         "partition",
-                                        "the partition to append to; by default it follows from the key"))
+                                        "the partition to append to; by default it is derived from the key"))
                         .addParametersItem(query("timestamp", "milliseconds or ISO 8601"))
                         .addParametersItem(
                                 query(
                                         "acks",
-                                        "all (default), 1 or 0; with 0 the answer has no offset"))
+                                        "all (default), 1 or 0; with 0 the response has no offset"))
                         .addParametersItem(
                                 query("mode", "whether an NDJSON line is a value or a record"))
                         .addParametersItem(
@@ -80,14 +79,13 @@ public final class RecordsDescription implements OpenApiCustomizer {
                         .addParametersItem(header("Kafka-Key", "the record's key"))
                         .addParametersItem(
                                 header("ce-NAME", "an attribute of a CloudEvent in binary mode"))
-                        .addParametersItem(header("Kafka-Header-NAME", "a header of the record"))
+                        .addParametersItem(header("Kafka-Header-NAME", "a record header"))
                         .addParametersItem(header("Prefer", "return=minimal or respond-async"))
                         .addParametersItem(
                                 header(
                                         "Idempotency-Key",
-                                        "for a request that can be sent again: its records are"
-                                                + " written once, and repetitions get the first"
-                                                + " answer, with Idempotency-Replayed: true"))
+                                        "makes the request safe to retry: its records are written once, and retries get the original"
+                                                + " response with Idempotency-Replayed: true"))
                         .requestBody(
                                 new RequestBody()
                                         .description(
@@ -108,27 +106,25 @@ public final class RecordsDescription implements OpenApiCustomizer {
                                         .addApiResponse(
                                                 "202",
                                                 answer(
-                                                        "acks=0: sent to the leader, which does"
-                                                                + " not confirm the write; the answer has"
-                                                                + " no offset. Prefer: respond-async:"
-                                                                + " accepted, without a body"))
+                                                        "acks=0: sent to the leader, which does not confirm the write; the response has no offset."
+                                                                + " Prefer: respond-async: accepted, without a body"))
                                         .addApiResponse("207", answer("some lines failed"))
                                         .addApiResponse(
                                                 "413",
                                                 answer(
-                                                        "the body is larger than the limit in the message"))
+                                                        "the body exceeds the limit stated in the message"))
                                         .addApiResponse(
                                                 "422",
                                                 answer(
-                                                        "the record does not fit the schema of the topic, or has no key that the topic needs"))
+                                                        "the record does not match the topic's schema, or lacks a key that the topic requires"))
                                         .addApiResponse(
                                                 "503",
                                                 answer(
-                                                        "temporarily refused: try again after Retry-After")));
+                                                        "temporarily unavailable: retry after Retry-After")));
         Operation get =
                 operation(
                                 "Read",
-                                "Reads records, as JSON, NDJSON, server-sent events or CloudEvents by Accept.")
+                                "Reads records as JSON, NDJSON, server-sent events or CloudEvents, depending on Accept.")
                         .addParametersItem(topic())
                         .addParametersItem(query("from", FROM))
                         .addParametersItem(query("partition", "only this partition"))
@@ -139,8 +135,7 @@ public final class RecordsDescription implements OpenApiCustomizer {
                                 query(
                                         "search",
                                         CONDITION
-                                                + "; searches up to the present end of the log, and"
-                                                + " tells how far it is"))
+                                                + "; searches up to the current end of the log and reports progress"))
                         .addParametersItem(query("to", "where to stop: a time or resume:TOKEN"))
                         .addParametersItem(
                                 query(
@@ -182,7 +177,7 @@ public final class RecordsDescription implements OpenApiCustomizer {
     }
 
     private static Operation stream(String name) {
-        return operation(name, "Streams records as they are written; resumes by Last-Event-ID.")
+        return operation(name, "Streams records as they are written; resumes from Last-Event-ID.")
                 .addParametersItem(topic())
                 .addParametersItem(query("from", FROM))
                 .addParametersItem(query("filter", CONDITION))
@@ -210,17 +205,9 @@ public final class RecordsDescription implements OpenApiCustomizer {
     private static Operation socketOfMany() {
         return operation(
                         "WebSocket",
-                        "Several subscriptions and produces on one socket, and the lag of groups:"
-                                + " {\"type\":\"lag\",\"id\":\"l1\",\"group\":\"billing\"} is answered"
-                                + " at once with {\"type\":\"lag\",\"id\":\"l1\",\"group\":\"billing\","
-                                + "\"state\":\"Stable\",\"members\":1,\"lag\":2,\"lag_seconds\":3.4,"
-                                + "\"partitions\":[{\"topic\":\"orders\",\"partition\":0,"
-                                + "\"committed\":3,\"start\":0,\"end\":5,\"lag\":2,"
-                                + "\"lag_seconds\":3.4}]}, and again whenever that changes, at most"
-                                + " once per second, until {\"type\":\"unsubscribe\",\"id\":\"l1\"}."
-                                + " Without a group it watches all, up to 1000: a frame for each,"
-                                + " without partitions, then caught_up; a deleted group has the state Dead."
-                                + " A missing or deleted group is an error with status 404.")
+                        "Multiplexes subscriptions, produce requests and consumer lag on one socket."
+                                + " {\"type\":\"lag\",\"id\":\"l1\",\"group\":\"billing\"} immediately returns"
+                                + " {\"type\":\"lag\",\"id\":\"l1\",\"group\":\"billing\",\"state\":\"Stable\",\"members\":1,\"lag\":2,\"lag_seconds\":3.4,\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"committed\":3,\"start\":0,\"end\":5,\"lag\":2,\"lag_seconds\":3.4}]}, and then an update on every change, at most once per second, until {\"type\":\"unsubscribe\",\"id\":\"l1\"}. Without a group, it watches all groups, up to 1000: one frame per group, without partitions, then caught_up; a deleted group has the state Dead. Watching a missing or deleted group by name is an error with status 404.")
                 .responses(answers("101", "switching to json.v1.taffrail.io"));
     }
 
@@ -229,15 +216,13 @@ public final class RecordsDescription implements OpenApiCustomizer {
                 .addTagsItem("dashboard")
                 .summary("WebSocket")
                 .description(
-                        "The data of the dashboard's pages, and their changes:"
-                                + " {\"op\":\"subscribe\",\"id\":\"a\",\"channel\":\"topics\","
-                                + "\"params\":{\"q\":\"orders\"}} is answered with a snapshot, and"
-                                + " then at most once per second with the changes: a merge"
-                                + " patch (RFC 7396), or new elements of events and series."
-                                + " Channels are overview, nodes, topics, topic, groups, group,"
-                                + " events and series; their params are the queries of the same"
-                                + " paths, and name for one topic or group. seq counts the frames:"
-                                + " after a gap, subscribe again.")
+                        "Streams the data of the dashboard's pages."
+                                + " {\"op\":\"subscribe\",\"id\":\"a\",\"channel\":\"topics\",\"params\":{\"q\":\"orders\"}}"
+                                + " returns a snapshot and then changes, at most once per second: a merge patch (RFC 7396), or"
+                                + " new elements for events and series. The channels are overview, nodes, topics, topic,"
+                                + " groups, group, events and series; their params are the query parameters of the"
+                                + " corresponding paths, plus name for a single topic or group. seq numbers the frames: after"
+                                + " a gap, subscribe again.")
                 .responses(answers("101", "switching to json.v1.taffrail.io"));
     }
 
@@ -261,7 +246,8 @@ public final class RecordsDescription implements OpenApiCustomizer {
     }
 
     private static Parameter format() {
-        return query("format", "records (default), or cloudevents for each record as an event");
+        return query(
+                "format", "records (default), or cloudevents to return each record as an event");
     }
 
     private static Parameter isolation() {

@@ -52,7 +52,7 @@ public final class RequestKey {
         }
         List<String> values = Collections.list(call.request().getHeaders(HEADER));
         if (values.size() > 1) {
-            throw bad("is there " + values.size() + " times: send it once");
+            throw bad("was sent " + values.size() + " times: send it once");
         }
         var key = new RequestKey(text(values.getFirst().strip()));
         key.takeRequest(call);
@@ -68,7 +68,7 @@ public final class RequestKey {
         if (value.startsWith("\"")) {
             var quoted = QUOTED.matcher(value);
             if (!quoted.matches()) {
-                throw bad("is not a valid quoted string: close the quote, or send no quotes");
+                throw bad("is not a valid quoted string: close the quote, or omit the quotes");
             }
             text = ESCAPED.matcher(quoted.group(1)).replaceAll("$1");
         }

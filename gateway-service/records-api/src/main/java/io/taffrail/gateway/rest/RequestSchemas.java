@@ -101,7 +101,7 @@ public final class RequestSchemas {
                             + chosen.id()
                             + " is of type "
                             + nameOf(chosen.type())
-                            + ", and the request says "
+                            + ", but the request specifies "
                             + nameOf(named.type()));
         }
         var found = new Remembered(named, chosen);
@@ -119,7 +119,8 @@ public final class RequestSchemas {
         String text = named.text();
         int ways = (id == null ? 0 : 1) + (version == null ? 0 : 1) + (text == null ? 0 : 1);
         if (ways > 1) {
-            throw invalid("the schema, its id and its version exclude each other: give one");
+            throw invalid(
+                    "the schema, its id and its version are mutually exclusive: specify only one");
         }
         if (text != null) {
             return register(isKey, named, text);
@@ -127,7 +128,7 @@ public final class RequestSchemas {
         if (id != null) {
             KnownSchema schema = schemas.byId(id);
             if (schema == null) {
-                throw notAvailable("there is no schema with the id " + id);
+                throw notAvailable("there is no schema with id " + id);
             }
             return chosen(subject(isKey, named, schema.schema()), schema);
         }
@@ -154,13 +155,13 @@ public final class RequestSchemas {
     private Chosen register(boolean isKey, Named named, String text) {
         SchemaType type = named.type();
         if (type == null) {
-            throw invalid("a schema needs a type: use AVRO, JSONSCHEMA or PROTOBUF");
+            throw invalid("a schema requires a type: use AVRO, JSONSCHEMA or PROTOBUF");
         }
         ParsedSchema parsed;
         try {
             parsed = SchemaParser.parse(SchemaSource.of(type, text));
         } catch (InvalidSchema e) {
-            throw invalid("the schema cannot be read: " + e.getMessage());
+            throw invalid("the schema cannot be parsed: " + e.getMessage());
         }
         String subject = subject(isKey, named, parsed);
         require(Operation.WRITE, subject);
@@ -169,7 +170,7 @@ public final class RequestSchemas {
                     Problem.of(
                             new Rejected(
                                     Rejection.TOPIC_AUTHORIZATION_FAILED,
-                                    "a token for a page registers no schemas: name one by its id")));
+                                    "a browser token cannot register schemas: refer to a schema by its id")));
         }
         return switch (schemas.register(subject, type, text)) {
             case Answer.Given<KnownSchema>(KnownSchema schema) -> chosen(subject, schema);
@@ -224,18 +225,18 @@ public final class RequestSchemas {
         boolean isWithTopic = strategy.equals("TOPIC_RECORD_NAME");
         if (!isWithTopic && !strategy.equals("RECORD_NAME")) {
             throw invalid(
-                    "subject_name_strategy "
+                    "unknown subject_name_strategy "
                             + strategy
-                            + " is not known: use TOPIC_NAME, RECORD_NAME or TOPIC_RECORD_NAME");
+                            + ": use TOPIC_NAME, RECORD_NAME or TOPIC_RECORD_NAME");
         }
         String name = schema == null ? null : RecordNames.of(schema);
         if (name == null) {
             throw invalid(
                     schema == null
-                            ? "subject_name_strategy " + strategy + " needs a schema or its id"
-                            : "the schema has no name, as subject_name_strategy "
+                            ? "subject_name_strategy " + strategy + " requires a schema or its id"
+                            : "the schema has no name, which subject_name_strategy "
                                     + strategy
-                                    + " needs it");
+                                    + " requires");
         }
         return isWithTopic ? topic + "-" + name : name;
     }

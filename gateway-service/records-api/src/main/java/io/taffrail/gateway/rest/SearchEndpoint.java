@@ -70,8 +70,8 @@ final class SearchEndpoint {
         if (SubscribeQuery.isCloudEvents(call)) {
             throw new ProblemException(
                     Problem.badRequest(
-                            "a search returns CloudEvents as a stream only: ask with Accept:"
-                                    + " application/x-ndjson or text/event-stream"));
+                            "a search returns CloudEvents only as a stream: send Accept: application/x-ndjson or"
+                                    + " text/event-stream"));
         }
         Encoding encoding = SubscribeQuery.encoding(call, Framing.ELEMENT);
         try (Searches.Place _ = enter()) {
@@ -100,7 +100,7 @@ final class SearchEndpoint {
             throws IOException, InterruptedException {
         SubscribeQuery.refuse(
                 call,
-                "a table has the latest record of each key: leave it out, or ask"
+                "a table contains the latest record of each key: omit the parameter, or use"
                         + " /topics/{topic}/records",
                 "to",
                 "order",
@@ -156,7 +156,7 @@ final class SearchEndpoint {
     private SearchPlan plan(HttpCall call, String topics, long limit, long bytesMax) {
         SubscribeQuery.refuse(
                 call,
-                "a search and a read with to= have no group and no consumer options",
+                "searches and reads with to= do not support groups or consumer options",
                 "group",
                 "ack",
                 "on_slow",
@@ -221,9 +221,9 @@ final class SearchEndpoint {
         if (place == null) {
             throw new ProblemException(
                     Problem.overloaded(
-                            Searches.COUNT_MAX
-                                    + " searches are running, which is the maximum: try again when"
-                                    + " one has ended"));
+                            "the limit of "
+                                    + Searches.COUNT_MAX
+                                    + " concurrent searches is reached: retry when one has finished"));
         }
         return place;
     }

@@ -121,7 +121,7 @@ final class SearchStream implements StreamConnection.Body {
             if (!isEvents && !search.isEnded()) {
                 // Without its last chunk the answer is not taken for the whole.
                 throw new IncompleteAnswer(
-                        refusal == null ? "the gateway stops" : refusal.message());
+                        refusal == null ? "the gateway is shutting down" : refusal.message());
             }
         }
     }

@@ -42,7 +42,7 @@ final class ServletAnswers {
             Thread.currentThread().interrupt();
             answer(call, Problem.overloaded("the gateway is shutting down"));
         } catch (IncompleteAnswer e) {
-            LOG.warn("{} {} broke off: {}", call.method(), call.path(), e.getMessage());
+            LOG.warn("{} {} was aborted: {}", call.method(), call.path(), e.getMessage());
             throw e;
         } catch (IOException e) {
             // The client has gone, so the failure cannot be reported.
@@ -56,7 +56,7 @@ final class ServletAnswers {
                             500,
                             "internal",
                             "Internal error",
-                            "the gateway failed; its log says why",
+                            "internal error in the gateway; see its log",
                             true));
         }
     }
@@ -80,7 +80,7 @@ final class ServletAnswers {
                         405,
                         "method-not-allowed",
                         "Method not allowed",
-                        call.method() + " is not possible here: use " + allowed,
+                        call.method() + " is not allowed on this resource: use " + allowed,
                         false));
     }
 }

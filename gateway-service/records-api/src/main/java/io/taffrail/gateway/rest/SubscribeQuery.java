@@ -42,7 +42,7 @@ public final class SubscribeQuery {
             HttpCall call, String topics, Framing framing, String from, int batchMax, long nowMs) {
         refuse(
                 call,
-                "a subscription has no end: filter it with filter=, or ask GET /topics/{t}/records",
+                "a subscription has no end: filter it with filter=, or use GET /topics/{t}/records",
                 "search",
                 "to",
                 "order");
@@ -147,9 +147,9 @@ public final class SubscribeQuery {
                 } catch (NumberFormatException e) {
                     throw new ProblemException(
                             Problem.badRequest(
-                                    "partition="
+                                    "invalid partition="
                                             + list
-                                            + " is not a list of numbers from 0, nor * for all"));
+                                            + ": use a list of partition numbers, or * for all"));
                 }
             }
         }
@@ -195,7 +195,7 @@ public final class SubscribeQuery {
                 "order",
                 false,
                 order -> order.equals("time") ? true : null,
-                "time, or leave it out for one partition after the other");
+                "time, or omit it to read one partition after another");
     }
 
     /** Refuses parameters that would have no effect. */
@@ -203,7 +203,7 @@ public final class SubscribeQuery {
         for (String parameter : parameters) {
             if (call.query(parameter) != null) {
                 throw new ProblemException(
-                        Problem.badRequest(parameter + "= is not possible here: " + why));
+                        Problem.badRequest(parameter + "= is not supported here: " + why));
             }
         }
     }
@@ -221,7 +221,7 @@ public final class SubscribeQuery {
         T value = parse.apply(text);
         if (value == null) {
             throw new ProblemException(
-                    Problem.badRequest(name + "=" + text + " is not known: use " + allowed));
+                    Problem.badRequest("unknown " + name + "=" + text + ": use " + allowed));
         }
         return value;
     }

@@ -15,7 +15,7 @@ import io.swagger.v3.oas.models.responses.ApiResponses;
 final class TableDescription {
 
     private static final String IF_MATCH =
-            "write only if the record is still the one with this ETag, or * for any";
+            "write only if the record still has this ETag; * matches any record";
     private static final String IF_NONE_MATCH = "* to write only if the key has no record";
 
     private TableDescription() {}
@@ -30,12 +30,13 @@ final class TableDescription {
                                                 "Reads the latest record of each key of a compacted"
                                                         + " topic, as a page, NDJSON or server-sent"
                                                         + " events.")
-                                        .addParametersItem(in("query", "prefix", "of the keys"))
+                                        .addParametersItem(
+                                                in("query", "prefix", "a prefix of the keys"))
                                         .addParametersItem(
                                                 in(
                                                         "query",
                                                         "from",
-                                                        "resume:TOKEN of the last page"))
+                                                        "resume:TOKEN from the previous page"))
                                         .addParametersItem(
                                                 in(
                                                         "query",
@@ -52,9 +53,7 @@ final class TableDescription {
                         .get(
                                 ofKey(
                                                 "Read a key",
-                                                "Reads the latest record of a key, or its value"
-                                                        + " alone with Accept:"
-                                                        + " application/octet-stream.")
+                                                "Reads the latest record of a key, or only its value with Accept: application/octet-stream.")
                                         .addParametersItem(isolation())
                                         .responses(answers("200", "the record, with its ETag")))
                         .put(
@@ -87,12 +86,12 @@ final class TableDescription {
 
     private static Operation ofKey(String summary, String description) {
         return operation(summary, description)
-                .addParametersItem(in("path", "key", "in the key_format"))
+                .addParametersItem(in("path", "key", "the key, in the key_format"))
                 .addParametersItem(
                         in(
                                 "query",
                                 "key_format",
-                                "auto (text, else a long or an int), string, int, long or base64"));
+                                "auto (text, otherwise a long or an int), string, int, long or base64"));
     }
 
     private static Parameter isolation() {
@@ -107,7 +106,7 @@ final class TableDescription {
                         in(
                                 "header",
                                 "Idempotency-Key",
-                                "write once, however often the request is sent; not with a condition"));
+                                "writes once, however often the request is retried; cannot be combined with a condition"));
     }
 
     private static ApiResponses changes() {
@@ -115,7 +114,7 @@ final class TableDescription {
                 .addApiResponse(
                         "409", answer("an open transaction hides whether the key has changed"))
                 .addApiResponse(
-                        "412", answer("the record has changed; the answer has its present ETag"));
+                        "412", answer("the record has changed; the response has its current ETag"));
     }
 
     private static ApiResponses answers(String status, String description) {
@@ -123,7 +122,7 @@ final class TableDescription {
                 .addApiResponse(status, answer(description))
                 .addApiResponse("404", answer("no such topic, or the key has no record"))
                 .addApiResponse("422", answer("the topic is not compacted"))
-                .addApiResponse("503", answer("the table is being read: try again"));
+                .addApiResponse("503", answer("the table is loading: retry"));
     }
 
     private static ApiResponse answer(String description) {

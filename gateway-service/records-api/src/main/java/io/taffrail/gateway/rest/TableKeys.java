@@ -59,10 +59,9 @@ record TableKeys(String text, byte[] plain, TableKey stored) {
         if (bytes == null) {
             throw new ProblemException(
                     Problem.badRequest(
-                            "the key "
+                            "key "
                                     + text
-                                    + " in the path is not base64, as key_format=base64 says: use"
-                                    + " A-Z a-z 0-9 - _"));
+                                    + " in the path is not base64, which key_format=base64 requires: use A-Z a-z 0-9 - _"));
         }
         return bytes;
     }
@@ -90,9 +89,9 @@ record TableKeys(String text, byte[] plain, TableKey stored) {
         return Problem.notFound(
                 "topic "
                         + topic
-                        + " has no record with the key "
+                        + " has no record with key "
                         + text
-                        + ", or the last one is a tombstone"
+                        + ", or its latest record is a tombstone"
                         + (KeyBytes.numbers(text).stream().anyMatch(KeyBytes::isText)
                                 ? ". As an int or long, this key is found only with key_format=int"
                                         + " or key_format=long"

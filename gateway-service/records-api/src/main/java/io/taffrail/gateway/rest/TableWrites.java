@@ -110,8 +110,8 @@ final class TableWrites {
             if (RequestKey.isIn(call)) {
                 throw new ProblemException(
                         Problem.badRequest(
-                                "Idempotency-Key cannot be combined with If-Match or If-None-Match:"
-                                        + " leave it out, and read the key after a retry gets 412"));
+                                "Idempotency-Key cannot be combined with If-Match or If-None-Match: omit it, and read the"
+                                        + " key if a retry returns 412"));
             }
             // The response reveals the present record.
             call.require(Operation.READ, ResourceKind.TOPIC, name);
@@ -121,15 +121,16 @@ final class TableWrites {
             throw new ProblemException(Problem.of(overQuota));
         }
         SubscribeQuery.refuse(
-                call, "a table writes to the partition that has the key, with acks=all", "acks");
+                call, "a table write always goes to the key's partition, with acks=all", "acks");
         SubscribeQuery.refuse(
-                call, "a write is compared with committed records: leave it out", "isolation");
+                call,
+                "a write is always compared with committed records: omit the parameter",
+                "isolation");
         ProduceRequest options = ProduceRequest.of(call);
         if (options.key() != null || options.partition() != NewRecord.ANY_PARTITION) {
             throw new ProblemException(
                     Problem.badRequest(
-                            "the key is in the path, and its partition follows from it: leave out"
-                                    + " Kafka-Key and Kafka-Partition"));
+                            "the path specifies the key, which determines the partition: omit Kafka-Key and Kafka-Partition"));
         }
         if ("true".equalsIgnoreCase(call.header("Kafka-Tombstone"))) {
             throw new ProblemException(
@@ -140,7 +141,7 @@ final class TableWrites {
         if (form.keys() != null && SubscribeQuery.format(call, "key_format").isNumber()) {
             throw new ProblemException(
                     Problem.unprocessable(
-                            "the keys of topic " + name + " have a schema: leave out key_format"));
+                            "the keys of topic " + name + " have a schema: omit key_format"));
         }
         TableKeys key = TableKeys.of(call, name, keyText, schemas);
         // Before the lookup, whose outcome reveals whether the key exists.
@@ -217,7 +218,7 @@ final class TableWrites {
                     return null;
                 }
                 String remedy =
-                        ". A PUT needs no table if key_format names the key's bytes: string, int, long or base64";
+                        ". A PUT needs no table if key_format specifies the key's encoding: string, int, long or base64";
                 answer = Answer.refused(why.reason(), why.message() + remedy);
             }
             KeyLookup found = ReadEndpoint.orProblem(answer);
@@ -277,9 +278,9 @@ final class TableWrites {
                 case ConditionalWrite.Contended() ->
                         throw new ProblemException(
                                 Problem.overloaded(
-                                        "others write to partitions of "
+                                        "the partitions of "
                                                 + topic.name()
-                                                + " faster than the key can be looked up: try again"));
+                                                + " are being written faster than the key can be looked up: retry"));
             }
         }
 

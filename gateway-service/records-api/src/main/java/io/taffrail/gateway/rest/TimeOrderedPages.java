@@ -248,7 +248,7 @@ final class TimeOrderedPages {
         if (count[0] != ends.length) {
             throw new ProblemException(
                     Problem.overloaded(
-                            "records were deleted while the page was read: ask for it again"));
+                            "records were deleted while the page was being read: request it again"));
         }
         return ends;
     }

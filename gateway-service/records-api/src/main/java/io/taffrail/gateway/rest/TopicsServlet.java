@@ -75,7 +75,7 @@ public final class TopicsServlet extends HttpServlet {
         this.requestTime =
                 Timer.builder("taffrail.http.request")
                         .description(
-                                "Requests to produce over HTTP, from the first byte to the last")
+                                "Duration of HTTP produce requests, from the first byte to the last")
                         .serviceLevelObjectives(Buckets.REQUESTS)
                         .register(meters);
         var batches = new BatchSender(topics, producer, bodies.memory(), keyed, recordsIn);
@@ -243,15 +243,15 @@ public final class TopicsServlet extends HttpServlet {
             return Integer.parseUnsignedInt(segment);
         } catch (NumberFormatException e) {
             throw new ProblemException(
-                    Problem.badRequest("partition " + segment + " is not a number from 0"));
+                    Problem.badRequest("partition " + segment + " is not a non-negative integer"));
         }
     }
 
     private static ProblemException unknown(HttpCall call) {
         return new ProblemException(
                 Problem.notFound(
-                        "there is nothing at "
+                        "no endpoint at "
                                 + call.path()
-                                + ": /openapi.json lists what there is"));
+                                + ": see /openapi.json for the available endpoints"));
     }
 }

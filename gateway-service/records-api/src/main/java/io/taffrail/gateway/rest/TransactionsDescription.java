@@ -30,18 +30,16 @@ final class TransactionsDescription {
                         .post(
                                 new Operation()
                                         .addTagsItem("records")
-                                        .summary("Write to several topics at once")
+                                        .summary("Write to several topics atomically")
                                         .description(
-                                                "Writes records of any topics, and commits offsets"
-                                                        + " of groups (each that of the last"
-                                                        + " processed record), as a whole or not at"
-                                                        + " all.")
+                                                "Atomically writes records to any topics and commits group offsets (each the offset of the"
+                                                        + " last processed record).")
                                         .addParametersItem(
                                                 new Parameter()
                                                         .in("header")
                                                         .name(RequestKey.HEADER)
                                                         .description(
-                                                                "for a request that can be sent again")
+                                                                "makes the request safe to retry")
                                                         .schema(new StringSchema()))
                                         .requestBody(
                                                 new RequestBody()
@@ -54,11 +52,12 @@ final class TransactionsDescription {
                                                 new ApiResponses()
                                                         .addApiResponse(
                                                                 "200",
-                                                                answer("where each record is"))
+                                                                answer(
+                                                                        "the position of each record"))
                                                         .addApiResponse(
                                                                 "504",
                                                                 answer(
-                                                                        "the outcome is not known")))));
+                                                                        "the outcome is unknown")))));
     }
 
     private static ApiResponse answer(String description) {

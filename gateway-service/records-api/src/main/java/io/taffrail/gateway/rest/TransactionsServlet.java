@@ -99,9 +99,8 @@ public final class TransactionsServlet extends HttpServlet {
             throw new ProblemException(
                     Problem.badRequest(
                             fault == null
-                                    ? "the body is not an object: write"
-                                            + " {\"records\":[{\"topic\":\"name\",\"value\":..}]}"
-                                    : "the body is not JSON at " + fault));
+                                    ? "the body is not an object: use {\"records\":[{\"topic\":\"name\",\"value\":..}]}"
+                                    : "the body is not valid JSON at " + fault));
         }
         JsonObject records = null;
         JsonObject offsets = null;
@@ -116,10 +115,9 @@ public final class TransactionsServlet extends HttpServlet {
                 default ->
                         throw new ProblemException(
                                 Problem.unprocessable(
-                                        "\""
+                                        "unknown field \""
                                                 + members.name()
-                                                + "\" is not known to a transaction: use records"
-                                                + " and offsets"));
+                                                + "\" in a transaction: use records and offsets"));
             }
         }
         try {

@@ -128,10 +128,10 @@ final class CommandParser {
                 case "ping" -> new Command.Ping(id);
                 default ->
                         throw new IllegalArgumentException(
-                                "type \""
+                                "unknown type \""
                                         + type
-                                        + "\" is not known: use subscribe, credit, ack, seek, pause,"
-                                        + " resume, unsubscribe, produce, transaction, lag, auth or ping");
+                                        + "\": use subscribe, credit, ack, seek, pause, resume, unsubscribe, produce, transaction,"
+                                        + " lag, auth or ping");
             };
         } catch (IllegalArgumentException e) {
             throw new Malformed(id, String.valueOf(e.getMessage()));
@@ -150,9 +150,9 @@ final class CommandParser {
 
     private static Command subscribe(
             String id, FrameMembers members, CallerAccess caller, long nowMs) {
-        List<String> topics = members.texts("topics", "a list such as [\"orders\"]");
+        List<String> topics = members.texts("topics", "an array such as [\"orders\"]");
         if (topics == null) {
-            throw new IllegalArgumentException("subscribe needs \"topics\":[\"name\",..]");
+            throw new IllegalArgumentException("subscribe requires \"topics\":[\"name\",..]");
         }
         List<Integer> partitions = partitions(members);
         GroupOptions group =
@@ -163,7 +163,7 @@ final class CommandParser {
                         .number("max", SubscribeOptions.BATCH_MAX_DEFAULT);
         if (batchMax < 1 || batchMax > BATCH_MAX) {
             throw new IllegalArgumentException(
-                    "batch.max " + batchMax + " is not within 1 and " + BATCH_MAX);
+                    "batch.max " + batchMax + " is outside the range 1 to " + BATCH_MAX);
         }
         var options =
                 new SubscribeOptions(
@@ -234,7 +234,7 @@ final class CommandParser {
         JsonObject array = members.get("records");
         if (topic.isEmpty() || array == null || !array.isArray()) {
             throw new IllegalArgumentException(
-                    "produce needs \"topic\":\"name\" and \"records\":[{\"value\":..},..]");
+                    "produce requires \"topic\":\"name\" and \"records\":[{\"value\":..},..]");
         }
         List<NewRecord> records = new ArrayList<>();
         JsonArray each = array.array();
@@ -255,7 +255,7 @@ final class CommandParser {
         JsonObject array = members.get("offsets");
         if (array == null || !array.isArray()) {
             throw new IllegalArgumentException(
-                    "ack needs \"offsets\":[{\"topic\":\"name\",\"partition\":0,\"offset\":42},..]");
+                    "ack requires \"offsets\":[{\"topic\":\"name\",\"partition\":0,\"offset\":42},..]");
         }
         Map<TopicPartition, Long> offsets = new HashMap<>();
         JsonArray each = array.array();
@@ -270,7 +270,8 @@ final class CommandParser {
             boolean isWhole = place.has("topic") && place.has("partition") && place.has("offset");
             long partition = place.number("partition", 0);
             if (!isWhole || partition > Integer.MAX_VALUE) {
-                throw new IllegalArgumentException("each offset needs topic, partition and offset");
+                throw new IllegalArgumentException(
+                        "each offset requires topic, partition and offset");
             }
             offsets.merge(
                     new TopicPartition(place.text("topic", ""), (int) partition),
@@ -327,7 +328,7 @@ final class CommandParser {
     }
 
     private static List<Integer> partitions(FrameMembers members) {
-        List<String> texts = members.texts("partitions", "a list of numbers such as [0,1]");
+        List<String> texts = members.texts("partitions", "an array of numbers such as [0,1]");
         return texts == null ? List.of() : texts.stream().map(CommandParser::partition).toList();
     }
 
@@ -335,7 +336,8 @@ final class CommandParser {
         try {
             return Integer.parseUnsignedInt(text);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("partition " + text + " is not a number from 0", e);
+            throw new IllegalArgumentException(
+                    "partition " + text + " is not a non-negative integer", e);
         }
     }
 }

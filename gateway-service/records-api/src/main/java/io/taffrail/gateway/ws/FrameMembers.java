@@ -32,9 +32,9 @@ record FrameMembers(Map<String, JsonObject> byName) {
         for (String name : byName.keySet()) {
             if (!known.contains(name)) {
                 throw new IllegalArgumentException(
-                        "\""
+                        "unknown field \""
                                 + name
-                                + "\" is not known to "
+                                + "\" in "
                                 + of
                                 + ": use "
                                 + String.join(", ", new TreeSet<>(known)));
@@ -63,7 +63,7 @@ record FrameMembers(Map<String, JsonObject> byName) {
         }
         Long number = member.integer();
         if (number == null || number < 0) {
-            throw wrong(member, "a number from 0");
+            throw wrong(member, "a non-negative integer");
         }
         return number;
     }
@@ -115,6 +115,6 @@ record FrameMembers(Map<String, JsonObject> byName) {
 
     static IllegalArgumentException wrong(JsonObject member, String right) {
         return new IllegalArgumentException(
-                "\"" + member.name() + "\" is " + member.text() + ": give " + right);
+                "\"" + member.name() + "\" is " + member.text() + ": use " + right);
     }
 }

@@ -89,10 +89,10 @@ final class FrameReader {
         int second = input[at + 1];
         if ((first & RESERVED) != 0) {
             throw new FrameException(
-                    CloseCode.PROTOCOL_ERROR, "a reserved bit is set and no extension is in use");
+                    CloseCode.PROTOCOL_ERROR, "a reserved bit is set, but no extension is in use");
         }
         if ((second & MASKED) == 0) {
-            throw new FrameException(CloseCode.PROTOCOL_ERROR, "a client's frame must be masked");
+            throw new FrameException(CloseCode.PROTOCOL_ERROR, "client frames must be masked");
         }
         int lengthCode = second & 0x7f;
         int headerBytes = 2 + MASK_BYTES + (lengthCode == 126 ? 2 : lengthCode == 127 ? 8 : 0);
@@ -130,19 +130,20 @@ final class FrameReader {
         }
         if (length < 0 || length + fragments.length > messageBytesMax) {
             throw new FrameException(
-                    CloseCode.TOO_BIG, "a message may have " + messageBytesMax + " bytes");
+                    CloseCode.TOO_BIG,
+                    "the message exceeds the limit of " + messageBytesMax + " bytes");
         }
         boolean isKnown = opcode <= BINARY || (opcode >= CLOSE && opcode <= PONG);
         if (!isKnown) {
-            throw new FrameException(CloseCode.PROTOCOL_ERROR, "opcode " + opcode + " is unknown");
+            throw new FrameException(CloseCode.PROTOCOL_ERROR, "unknown opcode " + opcode);
         }
         boolean isInFragments = fragmentOpcode != CONTINUATION;
         if (!isControl && isInFragments != (opcode == CONTINUATION)) {
             throw new FrameException(
                     CloseCode.PROTOCOL_ERROR,
                     isInFragments
-                            ? "a message began before the one before it had ended"
-                            : "a continuation has nothing to continue");
+                            ? "a new message started before the previous one ended"
+                            : "unexpected continuation frame");
         }
     }
 
@@ -198,7 +199,7 @@ final class FrameReader {
             return CloseCode.NO_STATUS;
         }
         if (to - from == 1) {
-            throw new FrameException(CloseCode.PROTOCOL_ERROR, "a close code has two bytes");
+            throw new FrameException(CloseCode.PROTOCOL_ERROR, "a close code must have two bytes");
         }
         int code = (input[from] & 0xff) << 8 | input[from + 1] & 0xff;
         if (!CloseCode.isValid(code)) {

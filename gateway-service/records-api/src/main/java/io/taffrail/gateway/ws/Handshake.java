@@ -45,8 +45,8 @@ final class Handshake {
                             "upgrade-required",
                             "Upgrade required",
                             call.path()
-                                    + " is a WebSocket: connect with ws:// or wss://, and have a"
-                                    + " proxy in between pass Upgrade and Connection on",
+                                    + " is a WebSocket endpoint: connect with ws:// or wss://, and configure any proxy to forward"
+                                    + " Upgrade and Connection",
                             false));
         }
         if (!"13".equals(call.header("Sec-WebSocket-Version"))) {
@@ -55,7 +55,7 @@ final class Handshake {
                     Problem.badRequest(
                             "Sec-WebSocket-Version is "
                                     + call.header("Sec-WebSocket-Version")
-                                    + ": only 13 is spoken"));
+                                    + ": only 13 is supported"));
         }
     }
 
@@ -79,15 +79,14 @@ final class Handshake {
         if (isOnlyToken) {
             throw new ProblemException(
                     Problem.badRequest(
-                            "a token is no subprotocol to speak: offer "
-                                    + Subprotocol.JSON_V1.token()
-                                    + " beside it"));
+                            "a token alone is not a subprotocol: also offer "
+                                    + Subprotocol.JSON_V1.token()));
         }
         throw new ProblemException(
                 Problem.badRequest(
                         "subprotocol "
                                 + offered
-                                + " is not spoken here: offer "
+                                + " is not supported: offer "
                                 + spoken.stream()
                                         .map(Subprotocol::token)
                                         .collect(Collectors.joining(" or "))));
@@ -106,7 +105,7 @@ final class Handshake {
         } catch (IllegalArgumentException e) {
             throw new ProblemException(Problem.badRequest("Sec-WebSocket-Key is not base64"));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-1", e);
+            throw new IllegalStateException("SHA-1 is not available", e);
         }
     }
 }

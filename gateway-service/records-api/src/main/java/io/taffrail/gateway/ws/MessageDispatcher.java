@@ -21,7 +21,7 @@ final class MessageDispatcher implements FrameReader.Messages {
 
     @Override
     public void binary(byte[] bytes, int from, int to) {
-        socket.close(CloseCode.UNSUPPORTED_DATA, "a client sends text frames only");
+        socket.close(CloseCode.UNSUPPORTED_DATA, "clients must send text frames only");
     }
 
     @Override

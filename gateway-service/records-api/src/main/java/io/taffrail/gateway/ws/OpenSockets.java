@@ -111,7 +111,7 @@ public final class OpenSockets {
                         CloseCode.SILENT,
                         "the client has neither sent nor read anything for "
                                 + limits.silenceMsMax()
-                                + " ms: keep reading, and answer pings");
+                                + " ms: keep reading, and respond to pings");
             } else {
                 if (socket.isFull()) {
                     // The system reports room only when a third of its buffer is free, which takes
@@ -160,7 +160,7 @@ public final class OpenSockets {
                     } catch (IOException e) {
                         // It is gone already.
                     }
-                    socket.close(CloseCode.GOING_AWAY, "the gateway stops");
+                    socket.close(CloseCode.GOING_AWAY, "the gateway is shutting down");
                     closed(socket);
                     socket.awaitGone();
                     told.complete(null);

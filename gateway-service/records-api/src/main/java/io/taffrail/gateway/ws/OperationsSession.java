@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 final class OperationsSession implements Session {
 
     static final String AS_STORED =
-            "bin.v1 sends whole batches as they are stored, so it cannot filter them, begin with a"
-                    + " table or make events of them: leave that out, or offer json.v1.taffrail.io";
+            "bin.v1 sends whole batches as stored, so it cannot filter them, start from a table or"
+                    + " convert them to events: omit that option, or offer json.v1.taffrail.io";
 
     private final Socket socket;
     private final SocketServices services;
@@ -92,7 +92,7 @@ final class OperationsSession implements Session {
             socket.close(
                     CloseCode.MALFORMED,
                     fault == null
-                            ? "a text frame must be one JSON object that has a type"
+                            ? "a text frame must be one JSON object with a type field"
                             : "not a JSON object at " + fault);
             return;
         }
@@ -183,9 +183,9 @@ final class OperationsSession implements Session {
                     ServerFrames.error(
                             id,
                             Problem.badRequest(
-                                    "the socket has "
+                                    "the socket has reached its limit of "
                                             + open
-                                            + " subscriptions, which is the limit: end one first")));
+                                            + " subscriptions: unsubscribe from one first")));
             return false;
         }
         return true;
@@ -264,7 +264,7 @@ final class OperationsSession implements Session {
                             : ServerFrames.error(
                                     ack.id(),
                                     Problem.badRequest(
-                                            "only a member of a group can acknowledge: subscribe with a group")));
+                                            "only group members can acknowledge: subscribe with a group")));
             return;
         }
         GroupSubscription member = subscription.group();

@@ -70,6 +70,6 @@ record Running(
                         Rejection.INVALID_REQUEST,
                         "the subscription does not read "
                                 + others
-                                + ", so it has not moved: name only its own partitions");
+                                + ", so the seek was not applied: specify only its own partitions");
     }
 }

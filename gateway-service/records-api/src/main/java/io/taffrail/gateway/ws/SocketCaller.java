@@ -39,14 +39,13 @@ final class SocketCaller {
         CallerAccess shown = services.signIn().of(command.token(), caller.caller().host());
         if (shown == null) {
             return ServerFrames.error(
-                    command.id(), Problem.unauthorized("the token is not right, or has ended"));
+                    command.id(), Problem.unauthorized("the token is invalid or expired"));
         }
         return caller.renew(shown)
                 ? ServerFrames.done("authenticated", command.id())
                 : ServerFrames.error(
                         command.id(),
                         Problem.badRequest(
-                                "this socket is somebody else's, or for other records: open another"
-                                        + " one"));
+                                "this socket belongs to another user or covers other records: open a new one"));
     }
 }

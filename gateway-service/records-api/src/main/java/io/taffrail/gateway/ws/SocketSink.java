@@ -78,7 +78,8 @@ final class SocketSink implements RecordSink {
             // Without the comma of the last.
             case ELEMENT ->
                     socket.offer(elements(records.bytes(), start, length - 1, resume)) ? to : from;
-            case LINE, EVENT -> throw new IllegalStateException(framing + " is not for sockets");
+            case LINE, EVENT ->
+                    throw new IllegalStateException(framing + " is not supported on sockets");
         };
     }
 
@@ -144,7 +145,7 @@ final class SocketSink implements RecordSink {
 
     @Override
     public void tooSlow() {
-        socket.close(CloseCode.SLOW_CONSUMER, "reads too slowly and asked for on_slow=close");
+        socket.close(CloseCode.SLOW_CONSUMER, "is reading too slowly and requested on_slow=close");
     }
 
     @Override

@@ -102,7 +102,8 @@ final class SocketTransactions {
         return CompletableFuture.completedFuture(
                 Answer.refused(
                         Rejection.INVALID_TXN_STATE,
-                        "nothing was committed, because an earlier transaction with an offset of the same partition failed: repeat both in order"));
+                        "nothing was committed, because an earlier transaction with an offset of the same partition"
+                                + " failed: retry both in order"));
     }
 
     private Function<AtomicWrite, CompletableFuture<Answer<Places>>> fenced(

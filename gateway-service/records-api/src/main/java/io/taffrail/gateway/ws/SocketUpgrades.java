@@ -119,7 +119,7 @@ public final class SocketUpgrades implements SocketDoor {
         Acks acks = Acks.parse(text);
         if (acks == null) {
             throw new ProblemException(
-                    Problem.badRequest("acks=" + text + " is not known: use all, 1 or 0"));
+                    Problem.badRequest("unknown acks=" + text + ": use all, 1 or 0"));
         }
         return acks;
     }

@@ -79,7 +79,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
             // The handshake's answer has left, and its buffer is not needed until there is more.
             ReleasableBuffers.flush(wrapper);
         } catch (IOException e) {
-            LOG.debug("a socket ended with its handshake: {}", e.toString());
+            LOG.debug("a socket closed during its handshake: {}", e.toString());
         }
         // Tomcat does not see our writes, so it would time out a client that is reading.
         wrapper.setWriteTimeout(-1);
@@ -133,7 +133,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
                 }
             }
         } catch (IOException e) {
-            LOG.debug("a socket ended: {}", e.toString());
+            LOG.debug("a socket closed: {}", e.toString());
         }
         end(now);
         return SocketState.CLOSED;
@@ -159,7 +159,8 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
             return skip(now, e.closeCode(), String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
             LOG.error("a socket's session failed", e);
-            return skip(now, CloseCode.INTERNAL_ERROR, "the gateway failed; its log says why");
+            return skip(
+                    now, CloseCode.INTERNAL_ERROR, "internal error in the gateway; see its log");
         }
         if (now.socket().isClosed()) {
             // Its subscriptions end now, and the connection ends when the client answers.

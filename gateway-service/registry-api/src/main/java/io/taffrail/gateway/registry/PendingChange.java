@@ -17,7 +17,8 @@ final class PendingChange<T> {
 
     private final Change<T> change;
     private final CompletableFuture<Outcome<T>> answer;
-    private Outcome<T> outcome = new Outcome.Refused<>(Refusal.timeout("it was not its turn"));
+    private Outcome<T> outcome =
+            new Outcome.Refused<>(Refusal.timeout("it timed out in the queue"));
 
     PendingChange(Change<T> change, CompletableFuture<Outcome<T>> answer) {
         this.change = change;
@@ -38,10 +39,10 @@ final class PendingChange<T> {
         } catch (Refusal refusal) {
             outcome = new Outcome.Refused<>(refusal);
         } catch (RuntimeException | StackOverflowError e) {
-            LOG.error("the registry cannot decide a request", e);
+            LOG.error("the registry failed to process a request", e);
             outcome =
                     new Outcome.Refused<>(
-                            Refusal.store("the registry failed; the gateway's log says why"));
+                            Refusal.store("internal error in the registry; see the gateway's log"));
         }
         return List.of();
     }

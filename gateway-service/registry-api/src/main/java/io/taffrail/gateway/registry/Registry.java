@@ -123,7 +123,7 @@ public final class Registry implements AutoCloseable {
         return Refusal.store(
                 "this gateway has not read topic "
                         + RegistryTopic.NAME
-                        + " yet: see whether its leader is there");
+                        + " yet: check that its leader is up");
     }
 
     /**
@@ -140,10 +140,9 @@ public final class Registry implements AutoCloseable {
         Outcome<T> late =
                 new Outcome.Refused<>(
                         Refusal.timeout(
-                                "topic "
+                                "the write to topic "
                                         + RegistryTopic.NAME
-                                        + " did not take it in time. It may still be written: ask"
-                                        + " what is registered, or send it again"));
+                                        + " timed out. It may still succeed: check what is registered, or retry"));
         Outcome<T> outcome =
                 answer.completeOnTimeout(late, WRITE_WAIT_MS, TimeUnit.MILLISECONDS).join();
         return switch (outcome) {

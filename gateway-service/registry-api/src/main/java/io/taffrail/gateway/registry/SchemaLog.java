@@ -150,7 +150,7 @@ final class SchemaLog implements LogFollower.Listener {
     @Override
     public void onOutOfRange() {
         LOG.warn(
-                "{} no longer has offset {}: reading it again from its start",
+                "{} no longer has offset {}: rereading it from the start",
                 partition,
                 log.position());
         begin();
@@ -172,7 +172,7 @@ final class SchemaLog implements LogFollower.Listener {
                                     key == null ? new byte[0] : bytes(key),
                                     value == null ? null : bytes(value)));
         } catch (UnreadableEntry e) {
-            LOG.error("the record of {} at {} is left out", partition, record.offset(), e);
+            LOG.error("skipping the record of {} at offset {}", partition, record.offset(), e);
         }
     }
 

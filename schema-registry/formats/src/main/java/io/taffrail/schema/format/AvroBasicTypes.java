@@ -107,8 +107,8 @@ final class AvroBasicTypes {
         @Override
         String expected() {
             return isInt
-                    ? "a whole number from " + Integer.MIN_VALUE + " to " + Integer.MAX_VALUE
-                    : "a whole number from " + Long.MIN_VALUE + " to " + Long.MAX_VALUE;
+                    ? "an integer from " + Integer.MIN_VALUE + " to " + Integer.MAX_VALUE
+                    : "an integer from " + Long.MIN_VALUE + " to " + Long.MAX_VALUE;
         }
     }
 

@@ -21,9 +21,9 @@ final class AvroDefaults {
         defaults.count(schema);
         if (defaults.values.values().stream().reduce(0L, AvroDefaults::add) > VALUES_MAX) {
             throw new InvalidSchema(
-                    "the defaults of the schema stand for over "
+                    "the schema's defaults expand to more than "
                             + VALUES_MAX
-                            + " values: leave some of them out");
+                            + " values: remove some of them");
         }
     }
 

@@ -10,7 +10,7 @@ import tools.jackson.core.JsonGenerator;
 /** The bytes of one record while they are read. Each length is checked before it is believed. */
 final class AvroInput {
 
-    static final String SAME_SCHEMA = "bytes that were written with this schema";
+    static final String SAME_SCHEMA = "bytes written with this schema";
 
     /** Items without a single byte, such as null, of which a few bytes can announce any number. */
     private static final int EMPTY_ITEMS_MAX = 10_000;
@@ -69,7 +69,7 @@ final class AvroInput {
 
     byte readByte() throws Unfit {
         if (at == end) {
-            throw new Unfit("cut off", "all bytes of the record");
+            throw new Unfit("truncated", "all bytes of the record");
         }
         return bytes[at++];
     }
@@ -153,7 +153,7 @@ final class AvroInput {
 
     private int skip(int length) throws Unfit {
         if (length > end - at) {
-            throw new Unfit("cut off", "all bytes of the record");
+            throw new Unfit("truncated", "all bytes of the record");
         }
         int start = at;
         at += length;

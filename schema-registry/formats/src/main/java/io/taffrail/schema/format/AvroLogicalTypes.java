@@ -124,7 +124,7 @@ final class AvroLogicalTypes {
 
         @Override
         String expected() {
-            return "a whole number, or text such as " + example;
+            return "an integer, or text such as " + example;
         }
     }
 
@@ -156,7 +156,7 @@ final class AvroLogicalTypes {
                 return;
             }
             if (value.length > length) {
-                throw Unfit.at(json, "a number that fits into " + length + " bytes");
+                throw Unfit.at(json, "a number that fits in " + length + " bytes");
             }
             byte[] all = new byte[length];
             Arrays.fill(all, (byte) (digits.signum() < 0 ? -1 : 0));
@@ -222,9 +222,9 @@ final class AvroLogicalTypes {
         String expected() {
             return "a number with at most "
                     + (precision - scale)
-                    + " digits before the point and "
+                    + " digits before the decimal point and "
                     + scale
-                    + " behind it";
+                    + " after it";
         }
     }
 

@@ -25,9 +25,9 @@ final class AvroObstacles {
         Schema writer = obstacle.getWriterFragment();
         return switch (obstacle.getType()) {
             case NAME_MISMATCH ->
-                    "the reader has the name "
+                    "the reader's name is "
                             + reader.getFullName()
-                            + ", the writer "
+                            + ", but the writer's is "
                             + writer.getFullName()
                             + ": add it as an alias";
             case FIXED_SIZE_MISMATCH ->
@@ -36,18 +36,18 @@ final class AvroObstacles {
                             + " bytes, the writer "
                             + writer.getFixedSize();
             case MISSING_ENUM_SYMBOLS ->
-                    "the reader lacks the symbols "
+                    "the reader is missing the writer's symbols "
                             + obstacle.getMessage()
-                            + " of the writer: add them, or a default for the enum";
+                            + ": add them, or add a default to the enum";
             case READER_FIELD_MISSING_DEFAULT_VALUE ->
-                    "the reader has the field "
+                    "the reader's field "
                             + obstacle.getMessage()
-                            + " without a default, and the writer lacks it: add a default";
+                            + " has no default and is missing from the writer: add a default";
             case TYPE_MISMATCH -> "the reader has " + name(reader) + ", the writer " + name(writer);
             case MISSING_UNION_BRANCH ->
                     "the reader has "
                             + name(reader)
-                            + ", which lacks the writer's "
+                            + ", which does not include the writer's "
                             + name(branch(writer, obstacle.getLocation()));
         };
     }

@@ -144,7 +144,7 @@ final class AvroOutput {
         lookAheadLeft -= lookedAtBytes;
         if (lookAheadLeft < 0) {
             throw new Unfit(
-                    "an object that may be of several types",
+                    "an object that matches several types",
                     "the name of its type, as {\"type\": value}");
         }
     }

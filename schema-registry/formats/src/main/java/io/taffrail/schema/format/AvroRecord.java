@@ -109,7 +109,7 @@ final class AvroRecord extends AvroType.Membered {
                 Unfit.oneOf(Arrays.stream(members).map(each -> each.name.getValue()).toList());
         return new Unfit(
                         "unknown",
-                        members.length == 0 ? "no members" : known + " (of record " + name + ")")
+                        members.length == 0 ? "no fields" : known + " (of record " + name + ")")
                 .within(member);
     }
 
@@ -133,7 +133,8 @@ final class AvroRecord extends AvroType.Membered {
 
         void begin(int member, AvroOutput out) throws Unfit {
             if (member < firstMember || starts[member] > 0) {
-                throw new Unfit("given twice", "it once").within(members[member].name.getValue());
+                throw new Unfit("specified twice", "it once")
+                        .within(members[member].name.getValue());
             }
             starts[member] = out.size() - start + 1;
         }
@@ -198,6 +199,6 @@ final class AvroRecord extends AvroType.Membered {
 
     @Override
     String expected() {
-        return "an object with the members of " + name;
+        return "an object with the fields of " + name;
     }
 }

@@ -36,7 +36,7 @@ final class AvroSchema implements ParsedSchema {
             throw new InvalidSchema(explain(e));
         } catch (RuntimeException e) {
             // Of members that have another type than Avro expects.
-            throw new InvalidSchema("the schema is no schema of Avro: " + e.getMessage());
+            throw new InvalidSchema("the schema is not a valid Avro schema: " + e.getMessage());
         }
     }
 
@@ -69,7 +69,7 @@ final class AvroSchema implements ParsedSchema {
                     at == null
                             ? ""
                             : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")";
-            return "the schema is no valid JSON"
+            return "the schema is not valid JSON"
                     + place
                     + ": "
                     + JsonStreams.reason(syntax.getOriginalMessage());
@@ -77,7 +77,7 @@ final class AvroSchema implements ParsedSchema {
         String message = String.valueOf(e.getMessage());
         return message.startsWith("Undefined schema")
                 ? message
-                        + ": define it in the schema, or name the schema that has it as a reference"
+                        + ": define it in the schema, or add a reference to the schema that defines it"
                 : message;
     }
 
@@ -98,7 +98,7 @@ final class AvroSchema implements ParsedSchema {
                     new SchemaSource(source.type(), AvroNormalForm.of(text), source.references()),
                     false);
         } catch (InvalidSchema e) {
-            throw new IllegalStateException("the normal form of a schema is none: " + text, e);
+            throw new IllegalStateException("the normalized schema is invalid: " + text, e);
         }
     }
 

@@ -141,7 +141,7 @@ final class AvroUnion extends AvroType {
             }
         }
         if (map == NONE) {
-            throw new Unfit("an object that fits none of the union's types", expected());
+            throw new Unfit("an object that matches none of the union's types", expected());
         }
         return map;
     }

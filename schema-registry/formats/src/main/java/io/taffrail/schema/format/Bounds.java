@@ -22,7 +22,8 @@ final class Bounds {
     static int deeper(int depth) throws Unfit {
         if (depth >= DEPTH_MAX) {
             throw new Unfit(
-                    "nested more than " + DEPTH_MAX + " levels deep", "a record that is less deep");
+                    "nested more than " + DEPTH_MAX + " levels deep",
+                    "a less deeply nested record");
         }
         return depth + 1;
     }

@@ -23,7 +23,7 @@ final class JsonCodec implements RecordCodec {
             throw JsonStreams.misfit(e);
         }
         if (record.isMissingNode()) {
-            throw new Misfit("", "JSON that fits the schema", "missing");
+            throw new Misfit("", "JSON that matches the schema", "missing");
         }
         List<String> faults = validator.faultsOf(record, to - from);
         if (!faults.isEmpty()) {

@@ -83,7 +83,7 @@ final class JsonObstacles {
         }
         if (known.size() >= PAIRS_MAX || depth >= DEPTH_MAX) {
             return List.of(
-                    new Obstacle("", "the schemas are too large or too deep to be compared"));
+                    new Obstacle("", "the schemas are too large or too deeply nested to compare"));
         }
         // A schema that contains itself meets this pair again.
         known.put(pair, List.of());
@@ -159,7 +159,8 @@ final class JsonObstacles {
             // The reader may forbid less, and not more.
             return compare(to.getMustNotMatch(), from.getMustNotMatch()).isEmpty()
                     ? List.of()
-                    : List.of(new Obstacle("/not", "the reader forbids more than the writer"));
+                    : List.of(
+                            new Obstacle("/not", "the reader is more restrictive than the writer"));
         }
         if (writer instanceof ConditionalSchema from && reader instanceof ConditionalSchema to) {
             return parts(JsonContent.parts(from, to));
@@ -186,7 +187,7 @@ final class JsonObstacles {
                                 "/required",
                                 "the reader requires "
                                         + name
-                                        + ", which the writer may leave out: give it a default"));
+                                        + ", which the writer may omit: give it a default"));
             }
         }
         return found;
@@ -207,7 +208,8 @@ final class JsonObstacles {
         if (mayFitSeveral) {
             return List.of(
                     new Obstacle(
-                            "", "the reader has oneOf, the writer anyOf: values may fit several"));
+                            "",
+                            "the reader has oneOf, the writer anyOf: values may match several alternatives"));
         }
         return writer.getSubschemas().stream()
                 .flatMap(each -> compare(each, reader).stream())
@@ -248,7 +250,7 @@ final class JsonObstacles {
                         "",
                         "the reader has "
                                 + JsonContent.describe(reader)
-                                + ", which does not take "
+                                + ", which does not accept "
                                 + Unfit.cut(String.valueOf(value))));
     }
 

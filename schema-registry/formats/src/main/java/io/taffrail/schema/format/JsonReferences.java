@@ -29,7 +29,6 @@ record JsonReferences(List<NamedText> schemas) {
     String explain(String address) {
         return "the schema refers to "
                 + address
-                + ", which is not among its references: register that schema, and name it as a"
-                + " reference";
+                + ", which is not among its references: register that schema, and add it as a reference";
     }
 }

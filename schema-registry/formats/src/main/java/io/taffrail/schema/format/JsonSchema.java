@@ -29,7 +29,7 @@ final class JsonSchema implements ParsedSchema {
     static JsonSchema parse(SchemaSource source, boolean isNew) throws InvalidSchema {
         JsonNode tree = JsonTrees.parse(source.text());
         if (!tree.isObject() && !tree.isBoolean()) {
-            throw new InvalidSchema("the schema is no object of JSON, and neither true nor false");
+            throw new InvalidSchema("the schema must be a JSON object, true or false");
         }
         List<String> faults = isNew ? JsonValidator.faultsOf(tree) : List.of();
         if (!faults.isEmpty()) {
@@ -60,7 +60,7 @@ final class JsonSchema implements ParsedSchema {
             String sorted = JsonTrees.sorted(tree).toString();
             return parse(new SchemaSource(source.type(), sorted, source.references()), false);
         } catch (InvalidSchema e) {
-            throw new IllegalStateException("the normal form of a schema is none: " + text, e);
+            throw new IllegalStateException("the normalized schema is invalid: " + text, e);
         }
     }
 

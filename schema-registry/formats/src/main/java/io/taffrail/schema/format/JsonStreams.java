@@ -32,7 +32,7 @@ final class JsonStreams {
 
     static Misfit misfit(JacksonException e) {
         return new Misfit(
-                "the record is no valid JSON" + place(e) + reason(e.getOriginalMessage()));
+                "the record is not valid JSON" + place(e) + reason(e.getOriginalMessage()));
     }
 
     /** What a parser says, without its own name for the place where an object began. */
@@ -70,7 +70,7 @@ final class JsonStreams {
         public synchronized void write(byte[] from, int start, int length) {
             if (count + (long) length > bytesMax) {
                 throw new StreamConstraintsException(
-                        "the record is over " + bytesMax + " bytes as JSON: look at its bytes");
+                        "the record exceeds " + bytesMax + " bytes as JSON: read it as bytes");
             }
             super.write(from, start, length);
         }

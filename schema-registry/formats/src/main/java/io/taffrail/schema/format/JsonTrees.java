@@ -32,7 +32,7 @@ final class JsonTrees {
             return MAPPER.readTree(text);
         } catch (JacksonException e) {
             throw new InvalidSchema(
-                    "the schema is no valid JSON"
+                    "the schema is not valid JSON"
                             + JsonStreams.place(e)
                             + JsonStreams.reason(e.getOriginalMessage()));
         }
@@ -74,7 +74,7 @@ final class JsonTrees {
                 values += depth == 0 ? 1 : 0;
             }
             if (values != 1) {
-                throw new StreamReadException(parser, "one value is expected, and not " + values);
+                throw new StreamReadException(parser, "expected one value, found " + values);
             }
         }
     }

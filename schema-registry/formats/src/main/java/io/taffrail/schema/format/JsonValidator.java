@@ -134,10 +134,9 @@ final class JsonValidator {
                     .toList();
         } catch (ValidationLimitExceededException e) {
             throw new Misfit(
-                    "the record takes too many steps to be checked: give a smaller one, or make"
-                            + " the schema simpler");
+                    "the record takes too many steps to validate: send a smaller record, or simplify the schema");
         } catch (SchemaException | SafePattern.TooSlow | ArithmeticException e) {
-            throw new Misfit("the record cannot be checked: " + e.getMessage());
+            throw new Misfit("the record cannot be validated: " + e.getMessage());
         }
     }
 
@@ -147,6 +146,6 @@ final class JsonValidator {
         JsonNode given = error.getInstanceNode();
         String value =
                 given == null || given.isContainer() ? "" : " is " + Unfit.cut(given.toString());
-        return (place.isEmpty() ? "the whole" : place) + value + ": " + error.getMessage();
+        return (place.isEmpty() ? "the root" : place) + value + ": " + error.getMessage();
     }
 }

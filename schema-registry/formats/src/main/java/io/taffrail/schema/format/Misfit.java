@@ -10,7 +10,7 @@ public final class Misfit extends Exception {
      * @param given what is there
      */
     public Misfit(String field, String expected, String given) {
-        this((field.isEmpty() ? "the record" : field) + " is " + given + ": give " + expected);
+        this((field.isEmpty() ? "the record" : field) + " is " + given + ": expected " + expected);
     }
 
     public Misfit(String message) {

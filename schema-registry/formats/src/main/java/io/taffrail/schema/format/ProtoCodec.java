@@ -44,7 +44,7 @@ final class ProtoCodec implements RecordCodec {
     @Override
     public byte[] encode(byte[] json, int from, int to, int reservedBytes) throws Misfit {
         if (messages.isEmpty()) {
-            throw new Misfit("the schema has no message, so it has no records");
+            throw new Misfit("the schema defines no message, so it cannot describe records");
         }
         try {
             // Protobuf's own parser takes much that is not JSON.
@@ -58,7 +58,7 @@ final class ProtoCodec implements RecordCodec {
             parser.merge(text, message);
             return bytes(message.build(), reservedBytes);
         } catch (UninitializedMessageException e) {
-            throw new Misfit("the record lacks " + String.join(", ", e.getMissingFields()));
+            throw new Misfit("the record is missing " + String.join(", ", e.getMissingFields()));
         } catch (IOException e) {
             throw new ProtoFault(parser).find(messages.getFirst(), text, e);
         }
@@ -100,7 +100,10 @@ final class ProtoCodec implements RecordCodec {
                     type, CodedInputStream.newInstance(record, from, to - from));
         } catch (InvalidProtocolBufferException e) {
             throw new Misfit(
-                    "the record is no message " + type.getFullName() + ": " + e.getMessage());
+                    "the record is not a valid "
+                            + type.getFullName()
+                            + " message: "
+                            + e.getMessage());
         } catch (IOException e) {
             throw new Misfit(String.valueOf(e.getMessage()));
         }
@@ -157,7 +160,7 @@ final class ProtoCodec implements RecordCodec {
         @Override
         public Appendable append(CharSequence more, int start, int end) throws IOException {
             if (text.length() + (long) end - start > charsMax) {
-                throw new IOException("the record is over " + charsMax + " characters as JSON");
+                throw new IOException("the record exceeds " + charsMax + " characters as JSON");
             }
             text.append(more, start, end);
             return this;

@@ -20,7 +20,7 @@ record ProtoFault(JsonFormat.Parser parser) {
     /** The fault of a record that protobuf has refused with that reason. */
     Misfit find(Descriptor type, String json, IOException reason) {
         Misfit found = find("", type, JsonTrees.MAPPER.readTree(json));
-        return found == null ? new Misfit("the record is refused: " + reason.getMessage()) : found;
+        return found == null ? new Misfit("the record is invalid: " + reason.getMessage()) : found;
     }
 
     private @Nullable Misfit find(String path, Descriptor type, JsonNode value) {

@@ -69,7 +69,7 @@ final class ProtoFiles {
             KNOWN.put(name, linked);
             return linked;
         } catch (IOException e) {
-            throw new IllegalStateException("cannot read " + name + " of this program", e);
+            throw new IllegalStateException("cannot read the bundled file " + name, e);
         }
     }
 }

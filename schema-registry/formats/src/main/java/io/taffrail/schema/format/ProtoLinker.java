@@ -39,8 +39,7 @@ final class ProtoLinker {
                 throw new InvalidSchema(
                         "the schema imports "
                                 + each
-                                + ", which is not among its references: register that schema, and"
-                                + " name it as a reference");
+                                + ", which is not among its references: register that schema, and add it as a reference");
             }
             imported.put(each, reference);
         }

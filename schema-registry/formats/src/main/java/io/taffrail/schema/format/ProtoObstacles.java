@@ -44,7 +44,7 @@ final class ProtoObstacles {
 
     private void compare(@Nullable Descriptor reader, Descriptor writer) {
         if (reader == null) {
-            found.add("the reader lacks the message " + localName(writer) + " of the writer");
+            found.add("the reader is missing the writer's message " + localName(writer));
             return;
         }
         if (!compared.add(new Pair(reader, writer))) {
@@ -55,10 +55,10 @@ final class ProtoObstacles {
             if (same != null) {
                 compare(same, field);
             } else if (field.isRequired()) {
-                add(field, "the reader lacks it, and the writer requires it");
+                add(field, "the reader does not have it, but the writer requires it");
             }
             if (hasLeftItsOneof(field, reader)) {
-                add(field, "the reader has taken it out of its oneof");
+                add(field, "the reader has moved it out of its oneof");
             }
         }
         for (FieldDescriptor field : reader.getFields()) {
@@ -106,7 +106,7 @@ final class ProtoObstacles {
 
     private void compareNew(FieldDescriptor field, Descriptor writer) {
         if (field.isRequired()) {
-            add(field, "the reader requires it, and the writer lacks it: make it optional");
+            add(field, "the reader requires it, but the writer does not have it: make it optional");
         }
         for (ReservedRange range : writer.toProto().getReservedRangeList()) {
             if (range.getStart() <= field.getNumber() && field.getNumber() < range.getEnd()) {

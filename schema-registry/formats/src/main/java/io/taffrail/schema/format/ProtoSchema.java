@@ -57,7 +57,7 @@ final class ProtoSchema implements ParsedSchema {
         try {
             return parse(new SchemaSource(source.type(), normal, source.references()));
         } catch (InvalidSchema e) {
-            throw new IllegalStateException("the normal form of a schema is none: " + normal, e);
+            throw new IllegalStateException("the normalized schema is invalid: " + normal, e);
         }
     }
 

@@ -57,7 +57,7 @@ interface SafePattern {
         private static final long serialVersionUID = 1L;
 
         TooSlow(String regex) {
-            super("the pattern " + Unfit.cut(regex) + " takes too long: write a simpler one");
+            super("the pattern " + Unfit.cut(regex) + " takes too long to evaluate: simplify it");
         }
     }
 

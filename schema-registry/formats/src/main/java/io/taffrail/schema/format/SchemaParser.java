@@ -31,7 +31,8 @@ public final class SchemaParser {
                 case PROTOBUF -> ProtoSchema.parse(source);
             };
         } catch (StackOverflowError e) {
-            throw new InvalidSchema("the schema is nested too deeply: define its parts by name");
+            throw new InvalidSchema(
+                    "the schema is nested too deeply: define its parts as named types");
         }
     }
 

@@ -99,7 +99,7 @@ final class AvroWriter {
     private JsonNode text(Text text, String path) {
         if (text.offset() != null && text.form() == TextForm.MOMENT) {
             notes.add(
-                    "%s keeps the moments, and not their offsets such as %s: make it a string to keep them"
+                    "%s preserves the instants but not their offsets, such as %s: make it a string to keep them"
                             .formatted(path, text.offset()));
         }
         return switch (text.form()) {
@@ -131,9 +131,9 @@ final class AvroWriter {
             String place = path.isEmpty() ? field : path + "." + field;
             if (!NAME.matcher(field).matches()) {
                 throw new NoSuggestion(
-                        "Avro has no name such as \""
+                        "\""
                                 + field
-                                + "\": only letters, digits and _ are possible, and no digit first");
+                                + "\" is not a valid Avro name: use only letters, digits and _, and do not start with a digit");
             }
             ObjectNode written = fields.addObject().put("name", field);
             JsonNode type =

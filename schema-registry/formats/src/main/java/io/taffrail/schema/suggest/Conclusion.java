@@ -67,12 +67,12 @@ final class Conclusion {
             types.add(object(shape, path));
         }
         if (types.size() > 1) {
-            notes.add(named(path) + " has values of several kinds: " + counts(shape));
+            notes.add(named(path) + " has values of several types: " + counts(shape));
         } else if (types.isEmpty()) {
             notes.add(
                     shape.nulls > 0
-                            ? named(path) + " is always null: write what else it can be"
-                            : named(path) + " has no values: write what they are");
+                            ? named(path) + " is always null: add the other types that it can have"
+                            : named(path) + " has no values: specify their type");
         }
         return new Value(
                 switch (types.size()) {
@@ -109,7 +109,7 @@ final class Conclusion {
             }
             if (count >= NEARLY * shape.texts) {
                 notes.add(
-                        "%s is any text: %d of %d are %s, and the others are not"
+                        "%s is a plain string: only %d of %d values are %s"
                                 .formatted(
                                         named(path), count, shape.texts, each.getKey().plural()));
             }
@@ -159,7 +159,8 @@ final class Conclusion {
                         && Shape.together(shape.members.values()).kinds() <= 1;
         if (isMap) {
             notes.add(
-                    "%s has %d names in %d objects, few of them in the same: they are taken for data, and not for fields"
+                    ("%s has %d distinct keys in %d objects, with few in any one object: they are treated as map"
+                                    + " keys, not as fields")
                             .formatted(path, names, shape.objects));
         }
         return isMap;

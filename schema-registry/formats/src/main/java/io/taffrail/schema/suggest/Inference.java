@@ -74,11 +74,11 @@ public final class Inference {
      */
     public Suggestion suggest(String name, @Nullable SchemaType wanted) throws NoSuggestion {
         if (records.isEmpty()) {
-            throw new NoSuggestion("there is no record in JSON to infer a schema from");
+            throw new NoSuggestion("there are no JSON records to infer a schema from");
         }
         if (wanted == SchemaType.PROTOBUF) {
             throw new NoSuggestion(
-                    "a schema is inferred for Avro or JSON Schema: ask for one of them");
+                    "only Avro and JSON Schema can be inferred: request one of them");
         }
         var notes = new Notes();
         Value value = new Conclusion(notes).of(root);
@@ -91,9 +91,9 @@ public final class Inference {
                 return new Suggestion(SchemaType.AVRO, text, records.size(), notes.all());
             } catch (NoSuggestion e) {
                 if (wanted == SchemaType.AVRO) {
-                    throw new NoSuggestion(e.getMessage() + ". JSON Schema can say it");
+                    throw new NoSuggestion(e.getMessage() + ". JSON Schema can express it");
                 }
-                notes.add("the schema is a JSON Schema, since " + e.getMessage());
+                notes.add("the schema is a JSON Schema, because " + e.getMessage());
             }
         }
         String text = JsonSchemaWriter.write(value, name).toString();
@@ -109,7 +109,7 @@ public final class Inference {
             }
         } catch (InvalidSchema | Misfit e) {
             throw new NoSuggestion(
-                    "the records have something that "
+                    "the records contain something that "
                             + type
                             + " cannot express: "
                             + e.getMessage());

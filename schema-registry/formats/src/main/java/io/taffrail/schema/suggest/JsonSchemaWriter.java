@@ -66,7 +66,7 @@ final class JsonSchemaWriter {
             case Text _ -> "string";
             case Items _ -> "array";
             case Entries _, Members _ -> "object";
-            case Several _ -> throw new IllegalStateException("several types within several");
+            case Several _ -> throw new IllegalStateException("nested unions of types");
         };
     }
 

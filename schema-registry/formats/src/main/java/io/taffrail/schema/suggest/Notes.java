@@ -22,7 +22,7 @@ final class Notes {
     List<String> all() {
         List<String> all = new ArrayList<>(shown);
         if (more > 0) {
-            all.add("and " + more + " more like these");
+            all.add("and " + more + " more similar notes");
         }
         return List.copyOf(all);
     }

@@ -118,18 +118,18 @@ class AvroCodecTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    {"id": 1} | customer is missing: give a string
-                    {"id": "1", "customer": "A"} | id is "1": give a whole number from -9223372036854775808 to 9223372036854775807
-                    {"id": 9223372036854775808, "customer": "A"} | id is 9223372036854775808: give a whole number from -9223372036854775808 to 9223372036854775807
-                    {"id": 1, "customer": "A", "colour": 1} | colour is unknown: give one of id, customer, status, note, items, tags (of record Order)
-                    {"id": 1, "id": 2, "customer": "A"} | id is given twice: give it once
-                    {"id": 1, "customer": "A", "status": "GONE"} | status is "GONE": give one of NEW, PAID
-                    {"id": 1, "customer": "A", "note": 5} | note is 5: give a string
-                    {"id": 1, "customer": "A", "items": [{"name": "a", "price": 1}, {"name": "b", "price": "c"}]} | items[1].price is "c": give a number
-                    {"id": 1, "customer": "A", "tags": {"k": 2147483648}} | tags.k is 2147483648: give a whole number from -2147483648 to 2147483647
-                    [] | the record is an array: give an object with the members of Order
-                    `` | the record is missing: give an object with the members of Order
-                    {"id": 1, "customer": "A"} 2 | the record is followed by more JSON: give one record
+                    {"id": 1} | customer is missing: expected a string
+                    {"id": "1", "customer": "A"} | id is "1": expected an integer from -9223372036854775808 to 9223372036854775807
+                    {"id": 9223372036854775808, "customer": "A"} | id is 9223372036854775808: expected an integer from -9223372036854775808 to 9223372036854775807
+                    {"id": 1, "customer": "A", "colour": 1} | colour is unknown: expected one of id, customer, status, note, items, tags (of record Order)
+                    {"id": 1, "id": 2, "customer": "A"} | id is specified twice: expected it once
+                    {"id": 1, "customer": "A", "status": "GONE"} | status is "GONE": expected one of NEW, PAID
+                    {"id": 1, "customer": "A", "note": 5} | note is 5: expected a string
+                    {"id": 1, "customer": "A", "items": [{"name": "a", "price": 1}, {"name": "b", "price": "c"}]} | items[1].price is "c": expected a number
+                    {"id": 1, "customer": "A", "tags": {"k": 2147483648}} | tags.k is 2147483648: expected an integer from -2147483648 to 2147483647
+                    [] | the record is an array: expected an object with the fields of Order
+                    `` | the record is missing: expected an object with the fields of Order
+                    {"id": 1, "customer": "A"} 2 | the record is followed by more JSON: expected one record
                     """)
     void whatDoesNotFitIsNamedWithItsPlace(String json, String message) {
         assertThatThrownBy(() -> encode(codec(ORDER), json))
@@ -247,7 +247,7 @@ class AvroCodecTest {
         assertMisfit(
                 codec("{\"type\": \"array\", \"items\": \"bytes\"}"), new byte[] {2, 3}, "[0]");
         assertMisfit(codec("\"int\""), new byte[] {0, 0}, "followed by");
-        assertMisfit(codec("\"double\""), new byte[7], "cut off");
+        assertMisfit(codec("\"double\""), new byte[7], "truncated");
         String list =
                 "{\"type\": \"record\", \"name\": \"L\", \"fields\": [{\"name\": \"next\", \"type\": [\"null\", \"L\"]}]}";
         byte[] deep = new byte[100_000];

@@ -109,15 +109,14 @@ class AvroCompatibilityTest {
                                 + " the reader has int, the writer string");
         assertThat(reader.obstaclesToRead(record("items", inner.formatted(""))))
                 .containsExactly(
-                        "items[].price (/fields/0/type/items/fields/0): the reader has the field"
-                                + " price without a default, and the writer lacks it: add a"
-                                + " default");
+                        "items[].price (/fields/0/type/items/fields/0): the reader's field price has no default and"
+                                + " is missing from the writer: add a default");
         assertThat(
                         record("a", "[\"null\", \"int\"]")
                                 .obstaclesToRead(record("a", "[\"null\", \"string\"]")))
                 .containsExactly(
-                        "a (/fields/0/type/1): the reader has the union [null, int], which lacks"
-                                + " the writer's string");
+                        "a (/fields/0/type/1): the reader has the union [null, int], which does not include the"
+                                + " writer's string");
     }
 
     private static ParsedSchema record(String field, String type) throws InvalidSchema {

@@ -51,7 +51,7 @@ class AvroSchemaTest {
         assertThatThrownBy(() -> parse(order))
                 .isInstanceOf(InvalidSchema.class)
                 .hasMessageContaining("shop.Money")
-                .hasMessageContaining("as a reference");
+                .hasMessageContaining("add a reference");
     }
 
     @Test
@@ -153,7 +153,7 @@ class AvroSchemaTest {
         String doubling = schema.toString();
         assertThatThrownBy(() -> parse(doubling))
                 .isInstanceOf(InvalidSchema.class)
-                .hasMessageContaining("leave some of them out");
+                .hasMessageContaining("remove some of them");
         ParsedSchema withoutDefaults = parse(doubling.replace(", \"default\": {}", ""));
         assertThat(withoutDefaults.obstaclesToRead(withoutDefaults)).isEmpty();
         assertThat(withoutDefaults.normalized().text()).isEqualTo(withoutDefaults.text());

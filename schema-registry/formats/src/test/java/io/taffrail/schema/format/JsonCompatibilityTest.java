@@ -132,7 +132,7 @@ class JsonCompatibilityTest {
                                                 "{\"type\": \"integer\", \"maximum\": 9}", ""))))
                 .containsExactly(
                         "/properties/items/items/properties/price/maximum: the reader has 5, the writer 9",
-                        "/required: the reader requires items, which the writer may leave out: give it a default");
+                        "/required: the reader requires items, which the writer may omit: give it a default");
         assertThat(
                         reader.obstaclesToRead(
                                 json(

@@ -50,7 +50,7 @@ class JsonSchemaTest {
                     {"type": "strnig"} | type is "strnig"
                     {"properties": {"a": {"minLength": -1}}} | properties.a.minLength is -1
                     {"type": "object" | line 1
-                    [] | no object
+                    [] | must be a JSON object
                     {"$ref": "money.json"} | money.json
                     {"$ref": "classpath:logback.xml"} | classpath:logback.xml
                     {"pattern": "(a"} | pattern

@@ -109,7 +109,7 @@ class ProtoCodecTest {
             textBlock =
                     """
                     {"id": "x"} | id is "x"
-                    {"colour": 1} | colour is unknown: give one of id, customerName, kind, items, at, tags, large, next (of message Order)
+                    {"colour": 1} | colour is unknown: expected one of id, customerName, kind, items, at, tags, large, next (of message Order)
                     {"items": [{"name": "a"}, {"price": "b"}]} | items[1].price is "b"
                     {"items": [{"size": 1}]} | items[0].size is unknown
                     {"next": {"next": {"kind": "GONE"}}} | next.next.kind is "GONE"
@@ -118,7 +118,7 @@ class ProtoCodecTest {
                     {"large": 1e999999999} | large is
                     {id: 1} | line 1
                     {"id": 1} {} | one value
-                    [] | the record is refused
+                    [] | the record is invalid
                     """)
     void whatDoesNotFitIsNamedWithItsPlace(String json, String message) {
         assertThatThrownBy(() -> encode(codec(ORDER), json))
@@ -130,7 +130,7 @@ class ProtoCodecTest {
     void requiredFieldsAreNamedWhenTheyAreMissing() {
         assertThatThrownBy(() -> encode(codec("message M { required int32 a = 1; }"), "{}"))
                 .isInstanceOf(Misfit.class)
-                .hasMessage("the record lacks a");
+                .hasMessage("the record is missing a");
         assertThatThrownBy(() -> encode(codec("enum E { A = 0; }"), "{}"))
                 .isInstanceOf(Misfit.class)
                 .hasMessageContaining("no message");

@@ -60,7 +60,7 @@ class InferenceTest {
         Suggestion mixed = suggest(null, records);
         assertThat(mixed.text()).contains("\"type\":\"string\"");
         assertThat(mixed.notes())
-                .containsExactly("day is any text: 19 of 20 are dates, and the others are not");
+                .containsExactly("day is a plain string: only 19 of 20 values are dates");
     }
 
     @Test
@@ -68,8 +68,7 @@ class InferenceTest {
         String record = "{'at':'2026-01-31T12:30:00+02:00'}";
         assertThat(suggest(null, record).notes())
                 .containsExactly(
-                        "at keeps the moments, and not their offsets such as +02:00: make it a"
-                                + " string to keep them");
+                        "at preserves the instants but not their offsets, such as +02:00: make it a string to keep them");
         assertThat(suggest(SchemaType.JSON, record).notes()).isEmpty();
     }
 
@@ -101,8 +100,8 @@ class InferenceTest {
         assertThat(labels.text()).contains("{\"type\":\"map\",\"values\":\"string\"}");
         assertThat(labels.notes())
                 .containsExactly(
-                        "labels has 20 names in 40 objects, few of them in the same: they are"
-                                + " taken for data, and not for fields");
+                        "labels has 20 distinct keys in 40 objects, with few in any one object: they are treated as"
+                                + " map keys, not as fields");
     }
 
     @Test
@@ -110,7 +109,7 @@ class InferenceTest {
         Suggestion mixed = suggest(null, "{'total':5}", "{'total':'5'}", "{'total':null}");
         assertThat(mixed.text()).contains("[\"null\",\"long\",\"string\"]");
         assertThat(mixed.notes())
-                .containsExactly("total has values of several kinds: numbers (1), texts (1)");
+                .containsExactly("total has values of several types: numbers (1), texts (1)");
     }
 
     @Test
@@ -125,11 +124,11 @@ class InferenceTest {
                                 + "'required':['order-id','at'],'additionalProperties':false}");
         assertThat(found.notes())
                 .containsExactly(
-                        "the schema is a JSON Schema, since Avro has no name such as \"order-id\":"
-                                + " only letters, digits and _ are possible, and no digit first");
+                        "the schema is a JSON Schema, because \"order-id\" is not a valid Avro name: use only letters,"
+                                + " digits and _, and do not start with a digit");
         assertThatThrownBy(() -> suggest(SchemaType.AVRO, "{'order-id':1}"))
                 .isInstanceOf(NoSuggestion.class)
-                .hasMessageEndingWith("JSON Schema can say it");
+                .hasMessageEndingWith("JSON Schema can express it");
     }
 
     @Test

@@ -84,9 +84,9 @@ public final class Parsing {
             }
             if (known.size() >= REFERENCES_MAX) {
                 throw Refusal.invalidSchema(
-                        "the schema refers to more than "
+                        "the schema has more than "
                                 + REFERENCES_MAX
-                                + " others, with theirs: split it");
+                                + " direct and indirect references: split it");
             }
             Subject subject = Subject.within(context, reference.subject());
             RegisteredSchema used =

@@ -90,8 +90,7 @@ public final class Registration implements Change<RegisteredSchema> {
             throw Refusal.notPermitted(
                     "Subject "
                             + name
-                            + " is not in import mode: leave out the id, or set the mode to"
-                            + " IMPORT first");
+                            + " is not in import mode: omit the id, or set the mode to IMPORT first");
         }
         if (!isImport && mode != Mode.READWRITE) {
             throw Refusal.notPermitted(

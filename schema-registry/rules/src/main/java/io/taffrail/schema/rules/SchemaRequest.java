@@ -39,7 +39,8 @@ public record SchemaRequest(
      */
     SchemaContent content() {
         if (text == null || text.isBlank()) {
-            throw Refusal.invalidSchema("Empty schema: send it as text in the member \"schema\"");
+            throw Refusal.invalidSchema(
+                    "Empty schema: send it as a string in the \"schema\" field");
         }
         return new SchemaContent(type, text, references, metadata, ruleSet);
     }

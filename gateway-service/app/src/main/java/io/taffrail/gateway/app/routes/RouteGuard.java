@@ -46,15 +46,15 @@ public final class RouteGuard implements HandlerInterceptor {
         if (caller.scope() != null && !(need instanceof Need.Nothing)) {
             return new Rejected(
                     Rejection.CLUSTER_AUTHORIZATION_FAILED,
-                    "a token for a page is good for /topics/"
+                    "this browser token is valid only for /topics/"
                             + caller.scope().topic()
-                            + "/records, /table, /sse, /ws and /produce only");
+                            + "/records, /table, /sse, /ws and /produce");
         }
         return switch (need) {
             case null ->
                     new Rejected(
                             Rejection.CLUSTER_AUTHORIZATION_FAILED,
-                            "only those who may do everything may do this");
+                            "only super users can perform this operation");
             case Need.Nothing _ -> null;
             case Need.User _, Need.Listed _, Need.InBody _ -> caller.end();
             case Need.Right right ->

@@ -17,7 +17,7 @@ final class CertificateProvider implements AuthenticationProvider {
     public Authentication authenticate(Authentication shown) {
         if (shown.getName().equals(NOBODY)) {
             throw new BadCredentialsException(
-                    "ssl.principal.mapping.rules has no user for the certificate");
+                    "no rule in ssl.principal.mapping.rules matches the certificate");
         }
         Credential credential =
                 shown.getCredentials() instanceof X509Certificate certificate

@@ -67,7 +67,7 @@ public final class ClusterSecret {
                                     .addIKM(secret)
                                     .thenExpand(use.getBytes(StandardCharsets.UTF_8), BYTES));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java cannot derive keys", e);
+            throw new IllegalStateException("this JVM does not support key derivation", e);
         }
     }
 }

@@ -76,8 +76,7 @@ final class IssuedTokens implements AuthenticationProvider {
                     KEYS
                             + " '"
                             + address
-                            + "' says not where the keys are that tokens are signed with: write an"
-                            + " http, https or file address",
+                            + "' is not a valid location for the token signing keys: use an http, https or file URL",
                     e);
         }
     }
@@ -131,7 +130,7 @@ final class IssuedTokens implements AuthenticationProvider {
         Instant end = token.getExpiresAt();
         if (user == null || user.isBlank() || end == null) {
             throw new BadCredentialsException(
-                    "the token names no user: it has no claim " + userClaim);
+                    "the token does not identify a user: it has no claim " + userClaim);
         }
         return new SignedIn(user, new Credential.Token(end.toEpochMilli()));
     }

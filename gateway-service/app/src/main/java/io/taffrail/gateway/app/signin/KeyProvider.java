@@ -32,7 +32,7 @@ final class KeyProvider implements AuthenticationProvider {
         ApiKey kept = users.get().apiKeys().get(text.id());
         if (kept == null || !text.opens(kept, clock.nowMs())) {
             throw new BadCredentialsException(
-                    "API key " + text.id() + " is not known, was withdrawn or has ended");
+                    "API key " + text.id() + " is unknown, revoked or expired");
         }
         return new SignedIn(kept.user(), new Credential.Key(kept));
     }

@@ -61,7 +61,7 @@ final class OpenIdRequests implements AuthorizationRequestRepository<OAuth2Autho
     }
 
     private static String text(@Nullable String given) {
-        return Objects.requireNonNull(given, "a request to a provider is whole");
+        return Objects.requireNonNull(given, "the request to the provider is incomplete");
     }
 
     private static Map<String, Object> attributes(Jwt kept) {

@@ -102,7 +102,7 @@ final class OpenIdSignIn {
             HttpServletResponse response,
             AuthenticationException refusal) {
         LOG.warn(
-                "somebody could not sign in with OpenID Connect: {} ({})",
+                "an OpenID Connect sign-in failed: {} ({})",
                 refusal.getMessage(),
                 String.valueOf(refusal.getCause()));
         redirect(response, DASHBOARD + "?sign-in=refused");

@@ -29,7 +29,7 @@ final class PasswordProvider implements AuthenticationProvider {
                 shown.getCredentials() instanceof String password
                         && passwords.isRight(present, user, password);
         if (!isRight) {
-            throw new BadCredentialsException("the user or the password is wrong");
+            throw new BadCredentialsException("invalid user name or password");
         }
         return new SignedIn(
                 user, new Credential.Password(user, present.credentials(user), ApiKey.NEVER));

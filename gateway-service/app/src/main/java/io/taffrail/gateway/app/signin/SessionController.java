@@ -90,7 +90,7 @@ public final class SessionController {
     void signIn(@RequestParam String username, @RequestParam String password) {
         throw new ProblemException(
                 Problem.badRequest(
-                        "this gateway asks nobody for a password: go on without, or set"
+                        "authentication is not enabled on this gateway: continue without signing in, or set"
                                 + " authorizer.class.name"));
     }
 

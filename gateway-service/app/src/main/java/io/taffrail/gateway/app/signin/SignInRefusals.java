@@ -64,8 +64,8 @@ final class SignInRefusals implements AuthenticationEntryPoint {
         return switch (refusal) {
             case InsufficientAuthenticationException _ -> CallerAccess.SIGN_IN;
             case ProviderNotFoundException _ ->
-                    "the token is no API key, and of no issuer that this node knows";
-            default -> "the credentials are not right, or have ended: " + refusal.getMessage();
+                    "the token is neither an API key nor from a trusted issuer";
+            default -> "the credentials are invalid or expired: " + refusal.getMessage();
         };
     }
 
@@ -85,7 +85,7 @@ final class SignInRefusals implements AuthenticationEntryPoint {
         if (nowMs - beforeMs >= LOG_MS && loggedMs.compareAndSet(beforeMs, nowMs)) {
             unlogged.addAndGet(-more);
             LOG.warn(
-                    "{} request(s) over HTTP had a wrong password, key or token; the last came from {}",
+                    "{} HTTP request(s) had an invalid password, key or token; the last came from {}",
                     more,
                     request.getRemoteAddr());
         }

@@ -71,8 +71,8 @@ public final class TokensController {
         if (!signIn.isAsked()) {
             throw new ProblemException(
                     Problem.badRequest(
-                            "this gateway asks nobody who they are, so that a token protects"
-                                    + " nothing: set authorizer.class.name"));
+                            "authentication is not enabled on this gateway, so a token would protect nothing: set"
+                                    + " authorizer.class.name"));
         }
         TokenScope scope = scope(wanted);
         for (Operation operation : scope.operations()) {
@@ -83,7 +83,7 @@ public final class TokensController {
         }
         long seconds = wanted.expiresIn() == null ? SECONDS_DEFAULT : wanted.expiresIn();
         if (seconds < 1 || seconds > SECONDS_MAX) {
-            throw invalid("expires_in " + seconds + " is not within 1 and " + SECONDS_MAX);
+            throw invalid("expires_in " + seconds + " is outside the range 1 to " + SECONDS_MAX);
         }
         Instant now = Instant.ofEpochMilli(clock.nowMs());
         Instant until = now.plusSeconds(seconds);
@@ -97,19 +97,19 @@ public final class TokensController {
     private static TokenScope scope(Wanted wanted) {
         String topic = wanted.topic();
         if (topic == null || topic.isEmpty()) {
-            throw invalid("topic is missing: a token is good for one");
+            throw invalid("topic is missing: a token is valid for one topic");
         }
         Set<Operation> operations =
                 wanted.operations() == null ? Set.of(Operation.READ) : wanted.operations();
         if (operations.isEmpty() || !POSSIBLE.containsAll(operations)) {
-            throw invalid("operations " + operations + " are not READ, WRITE or both");
+            throw invalid("invalid operations " + operations + ": use READ, WRITE or both");
         }
         if (wanted.key() != null && wanted.keyPrefix() != null) {
-            throw invalid("key and key_prefix exclude each other: give one of them");
+            throw invalid("key and key_prefix are mutually exclusive: specify only one");
         }
         int rate = wanted.recordsPerS() == null ? 0 : wanted.recordsPerS();
         if (rate < 0) {
-            throw invalid("records_per_s " + rate + " is below 0");
+            throw invalid("records_per_s " + rate + " is negative");
         }
         return new TokenScope(
                 UUID.randomUUID().toString(),

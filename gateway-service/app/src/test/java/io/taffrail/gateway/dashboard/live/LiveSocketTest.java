@@ -173,7 +173,7 @@ class LiveSocketTest {
                                     "{\"op\":\"dance\",\"id\":\"x\"}",
                                     "use subscribe or unsubscribe",
                                     "{\"op\":\"subscribe\",\"id\":\"x\",\"channel\":\"weather\"}",
-                                    "channel weather is not known",
+                                    "unknown channel weather",
                                     "{\"op\":\"subscribe\",\"id\":\"x\",\"channel\":\"topic\"}",
                                     "name is missing",
                                     "{\"op\":\"subscribe\",\"id\":\"x\",\"channel\":\"topic\",\"params\":{\"name\":\"nowhere\"}}",
@@ -187,7 +187,7 @@ class LiveSocketTest {
                 probe.say("{\"op\":\"subscribe\",\"id\":\"" + id + "\",\"channel\":\"nodes\"}");
             }
             assertThat(hear(probe, "error").at("/problem/detail").asString())
-                    .contains("has 2 subscriptions, which is the limit");
+                    .contains("has reached its limit of 2 subscriptions");
         }
     }
 

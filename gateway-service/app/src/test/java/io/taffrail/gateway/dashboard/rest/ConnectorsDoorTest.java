@@ -101,7 +101,7 @@ class ConnectorsDoorTest {
         assertThat(orders.path("tasks").path(0).path("trace").asString())
                 .isEqualTo("ConnectException: no folder");
         assertThat(clusters.path(1).path("problem").asString())
-                .contains("no worker of Kafka Connect answers at http://" + address + SILENT);
+                .contains("no Kafka Connect worker is responding at http://" + address + SILENT);
         assertThat(requests).allMatch(each -> each.endsWith(" Basic YTpi"));
         assertThat(send("GET", "/ui/v1/session").body()).contains("\"hasConnect\":true");
     }

@@ -251,11 +251,11 @@ class DashboardDoorTest {
                                 "topics?limit=0",
                                 "limit 0 is not between 1 and 1000",
                                 "topics?offset=-1",
-                                "offset -1 is below 0",
+                                "offset -1 is negative",
                                 "topics?order=up",
-                                "order up is neither asc nor desc",
+                                "invalid order up: use asc or desc",
                                 "series?range=1y",
-                                "range 1y is not known: use 15m, 24h or 30d")
+                                "unknown range 1y: use 15m, 24h or 30d")
                         .entrySet()) {
             HttpResponse<String> refused = send("/ui/v1/" + wrong.getKey());
             assertThat(refused.statusCode()).as(wrong.getKey()).isEqualTo(400);

@@ -123,7 +123,8 @@ class SampleDoorTest {
     void aSchemaIsSuggestedByTheNewestRecords() throws Exception {
         gateway.cluster().addTopic("typed", 2);
         String path = "/ui/v1/topics/typed/schema-suggestion";
-        assertThat(send(path).body()).contains("topic typed has no records: send some in JSON");
+        assertThat(send(path).body())
+                .contains("topic typed has no records: produce some JSON records");
         post("typed", 0, null, "hello");
         assertThat(send(path).body()).contains("none of the newest records of typed is JSON");
         post("typed", 0, null, "{\"id\":1}");
@@ -132,7 +133,7 @@ class SampleDoorTest {
         JsonNode found = get(path);
         assertThat(found.at("/schemaType").asString()).isEqualTo("AVRO");
         assertThat(found.at("/records").asInt()).isEqualTo(2);
-        assertThat(found.at("/notes/0").asString()).isEqualTo("1 record was left out: not JSON");
+        assertThat(found.at("/notes/0").asString()).isEqualTo("1 record was skipped: not JSON");
         assertThat(JsonMapper.shared().readTree(found.at("/schema").asString()).at("/fields"))
                 .hasSize(2);
         assertThat(get(path + "?type=json").at("/schema").asString()).contains("$schema");

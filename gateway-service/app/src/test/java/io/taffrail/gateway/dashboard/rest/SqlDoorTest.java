@@ -102,7 +102,7 @@ class SqlDoorTest {
         assertThat(newest.get("rows").toString()).isEqualTo("[[6]]");
         assertThat(newest.get("notes").toString())
                 .isEqualTo(
-                        "[\"readings: read the newest 4 of 10 records; raise max_records to read more\"]");
+                        "[\"readings: read the newest 4 of 10 records; increase max_records to read more\"]");
 
         JsonNode many = answer("SELECT * FROM range(10001)");
         assertThat(many.get("rows")).hasSize(10_000);
@@ -114,7 +114,7 @@ class SqlDoorTest {
         gateway.cluster().addTopic("letters", 1);
         assertRefused(400, "{\"sql\":\"SELECT * FROM leters\"}", "did you mean letters");
         assertRefused(400, "{\"sql\":\"SELEC 1\"}", "syntax error");
-        assertRefused(400, "{\"sql\":\"CREATE TABLE t (a INT)\"}", "only statements that read");
+        assertRefused(400, "{\"sql\":\"CREATE TABLE t (a INT)\"}", "only read-only statements");
         assertRefused(400, "{}", "sql is missing");
         assertRefused(
                 400, "{\"sql\":\"SELECT 1\",\"max_records\":-1}", "max_records -1 is negative");
@@ -164,7 +164,7 @@ class SqlDoorTest {
         });
 
         assertThat(endless.get().body())
-                .contains("the engine ended: run the statement again, or with taffrail sql");
+                .contains("the SQL engine exited: run the statement again, or use taffrail sql");
         assertThat(endless.get().statusCode()).isEqualTo(503);
         assertThat(answer("SELECT 1").get("rows").toString()).isEqualTo("[[1]]");
     }

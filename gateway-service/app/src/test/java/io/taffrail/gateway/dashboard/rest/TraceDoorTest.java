@@ -142,7 +142,8 @@ class TraceDoorTest {
         gateway.cluster().addTopic("narrow", 2);
         HttpResponse<String> refused = follow("narrow", "Kafka-Partition", "2");
         assertThat(refused.statusCode()).isEqualTo(404);
-        assertThat(refused.body()).contains("topic narrow has no partition 2: it has 0 to 1");
+        assertThat(refused.body())
+                .contains("topic narrow has no partition 2: use a partition from 0 to 1");
     }
 
     private static HttpRequest request(String topic, String header, String value) {

@@ -126,8 +126,8 @@ class RecordsTest {
                                         .contains(
                                                 "\"error_code\":400",
                                                 "Record 1",
-                                                "begins with '['"));
-        assertThat(post("ends/records", "{\"value\":").body()).contains("ends within it");
+                                                "starts with '['"));
+        assertThat(post("ends/records", "{\"value\":").body()).contains("ends in the middle of it");
         assertThat(post("ends/records", "{,}").body()).contains("not JSON");
         assertThat(post("ends/records", "").body()).contains("422", "Error: 42206", "no record");
     }
@@ -159,7 +159,10 @@ class RecordsTest {
         gateway.cluster().addTopic("broken", 1);
         String body = value("JSON", "1") + "\n{\"value\":\n {'type':1}}";
         assertThat(post("broken/records", body).body())
-                .contains("\"offset\":0", "Record 1", "line 3, column 3: ' is not a quote in JSON");
+                .contains(
+                        "\"offset\":0",
+                        "Record 1",
+                        "line 3, column 3: single quotes are not allowed in JSON");
     }
 
     @Test

@@ -148,7 +148,9 @@ class TransactionsTest {
                 .atMost(Duration.ofSeconds(20))
                 .untilAsserted(() ->
                         assertThat(health())
-                                .contains("hangs in", "taffrail transaction list --topic")
+                                .contains(
+                                        "hanging transaction of",
+                                        "taffrail transaction list --topic")
                                 .doesNotContain("producer 41"));
         assertThat((String) read("/ui/v1/overview", "$.health.level")).isNotEqualTo("ok");
 
@@ -156,7 +158,7 @@ class TransactionsTest {
         ask("DELETE", CLUSTER + "/topics/shown/partitions/0/transactions/32");
         Awaitility.await()
                 .atMost(Duration.ofSeconds(20))
-                .untilAsserted(() -> assertThat(health()).doesNotContain("hangs"));
+                .untilAsserted(() -> assertThat(health()).doesNotContain("hanging"));
     }
 
     private static String health() throws Exception {

@@ -67,7 +67,7 @@ final class Coordinators {
                 ? CompletableFuture.completedFuture(
                         Answer.refused(
                                 Rejection.COORDINATOR_NOT_AVAILABLE,
-                                "no gateway coordinates " + what + " yet: try again"))
+                                "no coordinator is available for " + what + " yet: retry"))
                 : ask(gateway, lane, request, type, read);
     }
 
@@ -87,7 +87,7 @@ final class Coordinators {
             return CompletableFuture.completedFuture(
                     Answer.refused(
                             Rejection.COORDINATOR_NOT_AVAILABLE,
-                            "gateway " + gateway.id() + " has no listener for Kafka's requests"));
+                            "gateway " + gateway.id() + " has no Kafka listener"));
         }
         return requests.send(
                         new NodeAddress(endpoint.host(), endpoint.port()),

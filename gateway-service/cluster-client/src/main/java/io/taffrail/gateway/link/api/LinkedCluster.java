@@ -237,7 +237,7 @@ public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, Au
     private ControllerLink started() {
         ControllerLink known = link;
         if (known == null) {
-            throw new IllegalStateException("the gateway has not started its link yet");
+            throw new IllegalStateException("the gateway has not connected to the controller yet");
         }
         return known;
     }

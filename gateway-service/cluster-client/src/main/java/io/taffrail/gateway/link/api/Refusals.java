@@ -38,7 +38,7 @@ final class Refusals {
             // It was not asked at all: a rule has refused it.
             return of(Errors.forException(known).code(), known.getMessage(), what);
         }
-        String why = cause.getMessage() == null ? "the connection ended" : cause.getMessage();
+        String why = cause.getMessage() == null ? "the connection was closed" : cause.getMessage();
         return Answer.refused(Rejection.NETWORK_EXCEPTION, what + ": " + why);
     }
 

@@ -67,8 +67,7 @@ final class WireAccess implements AccessAdmin {
                 : CompletableFuture.completedFuture(
                         Answer.refused(
                                 Rejection.SECURITY_DISABLED,
-                                "there is no authorizer, so that everybody may do everything: set"
-                                        + " authorizer.class.name"));
+                                "no authorizer is configured, so all operations are allowed: set authorizer.class.name"));
     }
 
     @Override

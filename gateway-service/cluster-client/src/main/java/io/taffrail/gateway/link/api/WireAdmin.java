@@ -129,7 +129,7 @@ public final class WireAdmin implements ClusterAdmin {
                                     case CONTROLLER ->
                                             throw new IllegalArgumentException(
                                                     resource
-                                                            + " are changed there, not by a request");
+                                                            + " must be edited directly and cannot be changed by a request");
                                 })
                         .setResourceName(resource.name());
         for (ConfigChange change : changes) {
@@ -168,7 +168,7 @@ public final class WireAdmin implements ClusterAdmin {
 
     private Answer<ProducerIdentity> allocated(AllocateProducerIdsResponseData response) {
         if (Refusals.isError(response.errorCode())) {
-            return Refusals.of(response.errorCode(), null, "asking for a producer id");
+            return Refusals.of(response.errorCode(), null, "requesting a producer id");
         }
         long first = ids.refill(response.producerIdStart(), response.producerIdLen());
         return Answer.of(new ProducerIdentity(first, (short) 0));

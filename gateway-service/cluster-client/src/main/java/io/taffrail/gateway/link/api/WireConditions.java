@@ -57,14 +57,13 @@ final class WireConditions implements ConditionalWriter {
             @Nullable AppendIfResponse response,
             @Nullable Throwable failure) {
         if (response == null) {
-            Throwable cause = failure == null ? new IllegalStateException("no answer") : failure;
+            Throwable cause = failure == null ? new IllegalStateException("no response") : failure;
             return isOlder(cause)
                     ? Answer.refused(
                             Rejection.UNSUPPORTED_VERSION,
                             "the leader of "
                                     + partition
-                                    + " is of an older build, which cannot write on a condition:"
-                                    + " upgrade that broker")
+                                    + " runs an older version that does not support conditional writes: upgrade that broker")
                     : Refusals.unreachable(cause, "the leader of " + partition);
         }
         return Refusals.isError(response.errorCode())

@@ -112,6 +112,6 @@ final class WireDeletions implements RecordDeletion {
                 ? Refusals.unreachable(failure, "the leader of " + partition)
                 : Answer.refused(
                         Rejection.UNKNOWN_SERVER_ERROR,
-                        "the leader of " + partition + " said nothing about it");
+                        "the leader of " + partition + " returned no result for it");
     }
 }

@@ -81,7 +81,8 @@ final class WireFetches {
         } catch (RejectedExecutionException stopped) {
             poll.result()
                     .complete(
-                            Answer.refused(Rejection.NETWORK_EXCEPTION, "the gateway is stopping"));
+                            Answer.refused(
+                                    Rejection.NETWORK_EXCEPTION, "the gateway is shutting down"));
         }
         return poll.result();
     }

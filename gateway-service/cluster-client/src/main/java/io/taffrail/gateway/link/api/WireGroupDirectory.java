@@ -98,7 +98,7 @@ final class WireGroupDirectory implements GroupDirectory {
             return CompletableFuture.completedFuture(
                     Answer.refused(
                             Rejection.GROUP_ID_NOT_FOUND,
-                            "there is no group " + group + ", nor any other yet"));
+                            "there is no group " + group + ": no groups exist yet"));
         }
         return coordinators
                 .ask(

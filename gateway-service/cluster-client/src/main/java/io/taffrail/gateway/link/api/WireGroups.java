@@ -91,7 +91,9 @@ final class WireGroups implements GroupCalls {
                     return Answer.refused(
                             new Rejected(
                                     Rejection.UNKNOWN_TOPIC_ID,
-                                    "topic id " + topic.topicId() + " is not known here yet"));
+                                    "topic id "
+                                            + topic.topicId()
+                                            + " is not known to this gateway yet"));
                 }
                 topicIds.put(known.name(), known.id());
                 for (int partition : topic.partitions()) {

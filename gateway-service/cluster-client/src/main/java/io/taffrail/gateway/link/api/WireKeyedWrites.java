@@ -41,7 +41,7 @@ final class WireKeyedWrites implements KeyedWrites {
                             Rejection.COORDINATOR_NOT_AVAILABLE,
                             "gateway "
                                     + gateway
-                                    + ", which has the idempotency key, is not there"));
+                                    + ", which owns the idempotency key, is unavailable"));
         }
         return requests.send(
                         new NodeAddress(endpoint.host(), endpoint.port()),
@@ -54,15 +54,13 @@ final class WireKeyedWrites implements KeyedWrites {
                                 ? read(response)
                                 : Refusals.unreachable(
                                         failure,
-                                        "gateway " + gateway + ", which has the idempotency key"));
+                                        "gateway " + gateway + ", which owns the idempotency key"));
     }
 
     private static Answer<KeyedOutcome> read(KeyedWriteResponse response) {
         return Refusals.isError(response.errorCode())
                 ? Refusals.of(
-                        response.errorCode(),
-                        response.message(),
-                        "writing under an idempotency key")
+                        response.errorCode(), response.message(), "writing with an idempotency key")
                 : Answer.of(response.outcome());
     }
 }

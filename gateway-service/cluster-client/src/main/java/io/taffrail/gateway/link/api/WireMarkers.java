@@ -67,7 +67,8 @@ public final class WireMarkers implements TransactionMarkers {
         Endpoint endpoint = node == null ? null : Listeners.kafkaEndpoint(node);
         if (endpoint == null) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(Rejection.BROKER_NOT_AVAILABLE, "node " + nodeId + " is away"));
+                    Answer.refused(
+                            Rejection.BROKER_NOT_AVAILABLE, "node " + nodeId + " is unavailable"));
         }
         return requests.send(
                         new NodeAddress(endpoint.host(), endpoint.port()),

@@ -126,7 +126,7 @@ final class WireOffsets {
                                     ? Refusals.of(
                                             partition.errorCode(),
                                             null,
-                                            "asking " + key + " for an offset")
+                                            "listing offsets of " + key)
                                     : Answer.of(partition.offset()));
                 }
             }
@@ -142,6 +142,6 @@ final class WireOffsets {
                 ? Refusals.unreachable(failure, "the leader of " + partition)
                 : Answer.refused(
                         Rejection.UNKNOWN_SERVER_ERROR,
-                        "the leader of " + partition + " said nothing about it");
+                        "the leader of " + partition + " returned no result for it");
     }
 }

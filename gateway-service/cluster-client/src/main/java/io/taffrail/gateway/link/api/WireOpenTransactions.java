@@ -90,7 +90,7 @@ final class WireOpenTransactions {
                                         answers.put(partition, open(partition, each));
                                     }));
         }
-        Throwable why = failure == null ? new IllegalStateException("no answer") : failure;
+        Throwable why = failure == null ? new IllegalStateException("no response") : failure;
         for (TopicPartition partition : asked) {
             answers.computeIfAbsent(
                     partition, missing -> Refusals.unreachable(why, "the leader of " + missing));

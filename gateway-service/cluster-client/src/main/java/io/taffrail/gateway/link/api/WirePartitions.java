@@ -230,7 +230,7 @@ public final class WirePartitions
     private static Answer<Long> offset(ListOffsetsResponseData response, TopicPartition partition) {
         var answer = response.topics().getFirst().partitions().getFirst();
         return Refusals.isError(answer.errorCode())
-                ? Refusals.of(answer.errorCode(), null, "asking " + partition + " for an offset")
+                ? Refusals.of(answer.errorCode(), null, "listing offsets of " + partition)
                 : Answer.of(answer.offset());
     }
 
@@ -259,7 +259,7 @@ public final class WirePartitions
             TopicPartition partition,
             BiFunction<R, TopicPartition, Answer<T>> read) {
         if (response == null) {
-            Throwable cause = failure == null ? new IllegalStateException("no answer") : failure;
+            Throwable cause = failure == null ? new IllegalStateException("no response") : failure;
             return Refusals.unreachable(cause, "the leader of " + partition);
         }
         return read.apply(response, partition);

@@ -61,7 +61,7 @@ final class WireStandings {
     private static <T> Answer<T> unanswered(String group) {
         return Answer.refused(
                 Rejection.COORDINATOR_NOT_AVAILABLE,
-                "no gateway coordinates group " + group + " yet: try again");
+                "no coordinator is available for group " + group + " yet: retry");
     }
 
     private CompletableFuture<Map<String, Answer<Standing>>> of(

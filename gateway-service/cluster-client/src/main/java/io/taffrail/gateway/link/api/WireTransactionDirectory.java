@@ -94,7 +94,7 @@ final class WireTransactionDirectory implements TransactionDirectory {
                     if (!response.unknownStateFilters().isEmpty()) {
                         return Answer.refused(
                                 Rejection.INVALID_REQUEST,
-                                "state " + response.unknownStateFilters() + " is not known");
+                                "unknown state " + response.unknownStateFilters());
                     }
                     return Refusals.isError(response.errorCode())
                             ? Refusals.of(
@@ -123,7 +123,9 @@ final class WireTransactionDirectory implements TransactionDirectory {
                         id,
                         Answer.refused(
                                 Rejection.TRANSACTIONAL_ID_NOT_FOUND,
-                                "there is no transactional id " + id + ", nor any other yet"));
+                                "there is no transactional id "
+                                        + id
+                                        + ": no transactional ids exist yet"));
             } else if (gateway == null) {
                 answers.put(id, Answer.refused(Rejection.COORDINATOR_NOT_AVAILABLE, silence(id)));
             } else {
@@ -151,7 +153,7 @@ final class WireTransactionDirectory implements TransactionDirectory {
     }
 
     private static String silence(String id) {
-        return "no gateway coordinates transactional id " + id + " now";
+        return "no coordinator is available for transactional id " + id;
     }
 
     private CompletableFuture<Map<String, Answer<Description>>> describe(

@@ -87,7 +87,7 @@ final class WireTransactions implements Transactions {
                                 ? Refusals.of(
                                         response.errorCode(),
                                         null,
-                                        "beginning with transactional id " + transactionalId)
+                                        "initializing transactional id " + transactionalId)
                                 : Answer.of(
                                         new ProducerIdentity(
                                                 response.producerId(), response.producerEpoch())));

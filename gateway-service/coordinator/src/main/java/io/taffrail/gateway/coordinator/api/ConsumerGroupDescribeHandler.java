@@ -77,7 +77,7 @@ final class ConsumerGroupDescribeHandler implements ApiHandler {
                             groupId,
                             new Rejected(
                                     Rejection.INVALID_GROUP_ID,
-                                    "the group id is empty: name a group")));
+                                    "the group id is empty: specify a group")));
         }
         return shards.ask(new DescribeConsumerGroup(groupId))
                 .thenApply(answer ->

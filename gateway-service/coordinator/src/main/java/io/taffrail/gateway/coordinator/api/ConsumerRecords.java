@@ -163,7 +163,7 @@ final class ConsumerRecords {
             }
             default ->
                     throw new IllegalArgumentException(
-                            "record type " + type + " is none of 3 to 8 and 16");
+                            "unknown record type " + type + ": expected 3 to 8 or 16");
         };
     }
 

@@ -77,7 +77,7 @@ public final class GroupCoordinator implements Shards, OwnGroups, AutoCloseable 
             return CompletableFuture.completedFuture(
                     Answer.refused(
                             Rejection.NOT_COORDINATOR,
-                            "there is no group yet: find the coordinator first"));
+                            "no groups exist yet: find the coordinator first"));
         }
         runtime.submit(CoordinatorShards.shardOf(groupId, topic.partitions().size()), call);
         return answer;

@@ -23,7 +23,7 @@ public final class GroupRecords implements EntryCodec<GroupEntry> {
             case OffsetOpened open -> OpenOffsetRecords.key(open);
             case ClassicEntry classic -> ClassicRecords.key(classic);
             case ConsumerEntry consumer -> ConsumerRecords.key(consumer);
-            default -> throw new IllegalArgumentException("no record says " + entry);
+            default -> throw new IllegalArgumentException("no record type for " + entry);
         };
     }
 
@@ -34,7 +34,7 @@ public final class GroupRecords implements EntryCodec<GroupEntry> {
             case OffsetOpened open -> OpenOffsetRecords.value(open);
             case ClassicEntry classic -> ClassicRecords.value(classic);
             case ConsumerEntry consumer -> ConsumerRecords.value(consumer);
-            default -> throw new IllegalArgumentException("no record says " + entry);
+            default -> throw new IllegalArgumentException("no record type for " + entry);
         };
     }
 

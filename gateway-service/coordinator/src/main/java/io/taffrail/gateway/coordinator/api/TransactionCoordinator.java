@@ -78,7 +78,7 @@ public final class TransactionCoordinator implements TransactionShards, AutoClos
             return CompletableFuture.completedFuture(
                     Answer.refused(
                             Rejection.NOT_COORDINATOR,
-                            "there is no transaction yet: find the coordinator first"));
+                            "no transactions exist yet: find the coordinator first"));
         }
         var answer = new CompletableFuture<Answer<R>>();
         runtime.submit(

@@ -41,7 +41,7 @@ final class TxnOffsetCommitHandler implements ApiHandler {
 
     private static final Answer<Results> NO_GROUPS =
             Answer.refused(
-                    Rejection.NOT_COORDINATOR, "there is no group yet: find the coordinator first");
+                    Rejection.NOT_COORDINATOR, "no groups exist yet: find the coordinator first");
 
     private final TransactionalCommits commits;
     private final Supplier<MetadataImage> image;

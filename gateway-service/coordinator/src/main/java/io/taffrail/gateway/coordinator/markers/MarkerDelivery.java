@@ -195,7 +195,7 @@ public final class MarkerDelivery implements ShardOutbox {
                         || refused == Rejection.TRANSACTION_COORDINATOR_FENCED;
         if (isOvertaken) {
             LOG.info(
-                    "{} has had a later marker than that of {}: {}",
+                    "{} already has a later marker than that of {}: {}",
                     partition,
                     part.delivery().due(),
                     refused);

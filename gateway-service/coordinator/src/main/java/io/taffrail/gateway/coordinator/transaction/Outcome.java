@@ -82,7 +82,8 @@ sealed interface Outcome {
                 ? new Refused(
                         new Rejected(
                                 Rejection.TRANSACTION_ABORTABLE,
-                                "the transaction of %s was aborted by its producer, by a new producer with the same id, or after its timeout of %d ms: abort it and begin again"
+                                ("the transaction of %s was aborted by its producer, by a new producer with the same id, or"
+                                                + " after its timeout of %d ms: abort it and start a new one")
                                         .formatted(end.transactionalId(), known.timeoutMs())))
                 : wrongState(end, known);
     }

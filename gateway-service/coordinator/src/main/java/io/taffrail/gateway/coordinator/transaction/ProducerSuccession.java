@@ -78,7 +78,7 @@ sealed interface ProducerSuccession {
         if (known == null || known.producerId() != producer.id()) {
             return new Rejected(
                     Rejection.INVALID_PRODUCER_ID_MAPPING,
-                    "producer %d does not have transactional id %s: call initTransactions"
+                    "producer %d does not own transactional id %s: call initTransactions"
                             .formatted(producer.id(), request.transactionalId()));
         }
         return known.isOf(producer) && Transaction.isUsable(producer.epoch())
@@ -89,7 +89,8 @@ sealed interface ProducerSuccession {
     static Rejected fenced(TransactionRequest<?> request, ProducerIdentity producer) {
         return new Rejected(
                 Rejection.PRODUCER_FENCED,
-                "a newer producer has transactional id %s, or its transaction has timed out: epoch %d of producer %d counts no more"
+                ("a newer producer has transactional id %s, or its transaction timed out: epoch %d of"
+                                + " producer %d is fenced")
                         .formatted(request.transactionalId(), producer.epoch(), producer.id()));
     }
 }

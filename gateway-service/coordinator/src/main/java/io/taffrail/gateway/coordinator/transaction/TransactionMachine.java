@@ -81,7 +81,7 @@ public final class TransactionMachine
     private static Rejected concurrent(String transactionalId) {
         return new Rejected(
                 Rejection.CONCURRENT_TRANSACTIONS,
-                "the last transaction of %s is still being ended in its partitions: try again"
+                "the previous transaction of %s is still being completed in its partitions: retry"
                         .formatted(transactionalId));
     }
 

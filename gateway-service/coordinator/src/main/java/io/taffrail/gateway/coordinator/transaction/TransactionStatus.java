@@ -52,6 +52,6 @@ public enum TransactionStatus {
         if (code == PREPARE_EPOCH_FENCE) {
             return PREPARE_ABORT;
         }
-        throw new IllegalArgumentException("no transaction has the status " + code);
+        throw new IllegalArgumentException("unknown transaction status " + code);
     }
 }

@@ -43,8 +43,8 @@ public record ConnectAddress(String url, @Nullable String authorization) {
     /** Without the value, in which a password may stand. */
     private static IllegalArgumentException refusal() {
         return new IllegalArgumentException(
-                "taffrail.gateway.connect-url has something else than addresses: write"
-                        + " http://HOST:PORT, with commas between several");
+                "taffrail.gateway.connect-url is invalid: use http://HOST:PORT, with commas between multiple"
+                        + " addresses");
     }
 
     /** Without the password. */

@@ -112,7 +112,7 @@ public final class ConnectClusters implements AutoCloseable {
                     Problem.notFound(
                             "there is no Connect cluster "
                                     + cluster
-                                    + ": taffrail.gateway.connect-url names "
+                                    + ": taffrail.gateway.connect-url lists "
                                     + addresses.size()));
         }
         ConnectAddress address = addresses.get(cluster);
@@ -128,7 +128,7 @@ public final class ConnectClusters implements AutoCloseable {
 
     private CompletableFuture<JsonNode> send(ConnectAddress address, String method, String path) {
         if (client == null) {
-            throw new IllegalStateException("there is an address without a client: " + address);
+            throw new IllegalStateException("no client for address " + address);
         }
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(address.url() + path))
@@ -163,27 +163,26 @@ public final class ConnectClusters implements AutoCloseable {
             throw new ProblemException(
                     unavailable(
                             address
-                                    + " answers "
+                                    + " returned "
                                     + response.statusCode()
-                                    + ", and not in JSON: it is not a worker of Kafka Connect"));
+                                    + " with a non-JSON body: it is not a Kafka Connect worker"));
         }
         int status = response.statusCode();
         if (status < 300) {
             return body;
         }
-        String detail = body.path("message").asString(address + " answers " + status);
+        String detail = body.path("message").asString(address + " returned " + status);
         throw new ProblemException(
                 switch (status) {
                     case 401, 403 ->
                             unavailable(
                                     address
-                                            + " refuses this gateway: taffrail.gateway.connect-url"
-                                            + " needs a user, http://USER:PASSWORD@HOST:PORT");
+                                            + " rejected this gateway: add credentials to taffrail.gateway.connect-url, as in"
+                                            + " http://USER:PASSWORD@HOST:PORT");
                     case 404 -> Problem.notFound(detail);
                     case 409 ->
                             unavailable(
-                                    "the workers are sharing out their connectors: try again in"
-                                            + " some seconds");
+                                    "the workers are rebalancing their connectors: retry in a few seconds");
                     default -> unavailable(detail);
                 });
     }
@@ -199,9 +198,9 @@ public final class ConnectClusters implements AutoCloseable {
                         : failure;
         return cause instanceof ProblemException refused
                 ? refused.problem().detail()
-                : "no worker of Kafka Connect answers at "
+                : "no Kafka Connect worker is responding at "
                         + address
-                        + ": is it running, and can this gateway reach it?";
+                        + ": check that it is running and that this gateway can reach it";
     }
 
     @Override

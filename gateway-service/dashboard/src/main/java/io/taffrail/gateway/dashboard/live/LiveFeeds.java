@@ -81,9 +81,9 @@ public final class LiveFeeds {
                 viewer.end(
                         new Rejected(
                                 Rejection.THROTTLING_QUOTA_EXCEEDED,
-                                FEEDS_MAX
-                                        + " views are open on this gateway, which is the limit:"
-                                        + " use another gateway, or try again later"));
+                                "this gateway has reached its limit of "
+                                        + FEEDS_MAX
+                                        + " open views: use another gateway, or retry later"));
                 return;
             }
             feed = known == null ? feed(view, caller) : known;

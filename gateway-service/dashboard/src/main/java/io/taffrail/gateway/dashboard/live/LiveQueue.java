@@ -114,7 +114,7 @@ final class LiveQueue {
             }
         }
         // Has no effect on a closed socket.
-        socket.close(CloseCode.TRY_AGAIN_LATER, "the client reads too slowly: connect again");
+        socket.close(CloseCode.TRY_AGAIN_LATER, "the client is reading too slowly: reconnect");
         return null;
     }
 }

@@ -133,9 +133,7 @@ final class LiveSession implements Session {
                         error(
                                 id,
                                 Problem.badRequest(
-                                        "op \""
-                                                + op
-                                                + "\" is unknown: use subscribe or unsubscribe"));
+                                        "unknown op \"" + op + "\": use subscribe or unsubscribe"));
             }
         } catch (JacksonException e) {
             error(null, Problem.badRequest("a text frame must be one JSON object with op and id"));
@@ -154,9 +152,9 @@ final class LiveSession implements Session {
             error(
                     id,
                     Problem.badRequest(
-                            "the socket has "
+                            "the socket has reached its limit of "
                                     + running.size()
-                                    + " subscriptions, which is the limit: unsubscribe one first"));
+                                    + " subscriptions: unsubscribe from one first"));
             return;
         }
         var subscription = new Subscription(id, channel);

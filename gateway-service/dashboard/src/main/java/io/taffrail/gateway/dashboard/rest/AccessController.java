@@ -37,13 +37,15 @@ public final class AccessController {
     /** Whether a user may do that now, and by which ACLs. */
     @GetMapping("/access")
     Answer access(
-            @Parameter(description = "as in an ACL, without User:") @RequestParam String user,
+            @Parameter(description = "the user name as in an ACL, without the User: prefix")
+                    @RequestParam
+                    String user,
             @RequestParam Operation operation,
             @RequestParam ResourceKind type,
-            @Parameter(description = "of the resource; not needed for the cluster")
+            @Parameter(description = "the resource name; not needed for the cluster")
                     @RequestParam(defaultValue = ResourceKind.CLUSTER_NAME)
                     String name,
-            @Parameter(description = "the address that the user's requests come from")
+            @Parameter(description = "the IP address that the user's requests come from")
                     @RequestParam(defaultValue = "127.0.0.1")
                     String host) {
         Verdict verdict =
@@ -57,13 +59,13 @@ public final class AccessController {
 
     private static String why(Verdict verdict) {
         return switch (verdict.reason()) {
-            case NO_AUTHORIZER -> "There is no authorizer: everybody may do everything.";
-            case SUPER_USER -> "To super users, no ACL applies (super.users).";
+            case NO_AUTHORIZER -> "No authorizer is configured: all operations are allowed.";
+            case SUPER_USER -> "ACLs do not apply to super users (super.users).";
             case NO_ACL ->
                     verdict.isAllowed()
-                            ? "No ACL is about it, and allow.everyone.if.no.acl.found is true."
-                            : "No ACL is about it.";
-            case DENIED -> "An ACL denies it, and a denial wins.";
+                            ? "The resource has no ACLs, and allow.everyone.if.no.acl.found is true."
+                            : "The resource has no ACLs.";
+            case DENIED -> "An ACL denies it, and deny takes precedence over allow.";
             case ALLOWED -> "An ACL allows it.";
             case NOT_ALLOWED -> "No ACL allows it.";
         };
@@ -82,7 +84,7 @@ public final class AccessController {
         return "%s %s %s %s%s"
                 .formatted(
                         acl.principal(),
-                        acl.isAllowed() ? "may" : "may not",
+                        acl.isAllowed() ? "may" : "denied",
                         acl.operation(),
                         resource,
                         from);

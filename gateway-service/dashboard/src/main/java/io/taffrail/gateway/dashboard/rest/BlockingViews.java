@@ -43,7 +43,7 @@ public final class BlockingViews {
         } catch (TimeoutException e) {
             throw new ProblemException(
                     Problem.overloaded(
-                            "the cluster did not answer within " + WAIT_S_MAX + " s: try again"));
+                            "the cluster did not respond within " + WAIT_S_MAX + " s: retry"));
         } catch (ExecutionException e) {
             throw new IllegalStateException(
                     "building the view failed for " + channel, e.getCause());

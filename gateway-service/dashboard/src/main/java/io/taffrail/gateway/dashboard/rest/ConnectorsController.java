@@ -40,7 +40,8 @@ public final class ConnectorsController {
     @PostMapping("/{cluster}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void change(
-            @Parameter(description = "the number of the Connect cluster, from 0") @PathVariable
+            @Parameter(description = "the index of the Connect cluster, starting at 0")
+                    @PathVariable
                     int cluster,
             @RequestParam String connector,
             @RequestParam Change change) {

@@ -51,7 +51,7 @@ public final class DashboardController {
     /** A page of topics. */
     @GetMapping("/topics")
     TopicPage topics(
-            @Parameter(description = "a part of the name") @RequestParam(defaultValue = "")
+            @Parameter(description = "a substring of the name") @RequestParam(defaultValue = "")
                     String q,
             @Parameter(
                             schema =
@@ -69,9 +69,10 @@ public final class DashboardController {
             @Parameter(schema = @Schema(allowableValues = {"asc", "desc"}))
                     @RequestParam(defaultValue = "asc")
                     String order,
-            @Parameter(description = "how many to skip") @RequestParam(defaultValue = "0")
+            @Parameter(description = "the number of items to skip")
+                    @RequestParam(defaultValue = "0")
                     int offset,
-            @Parameter(description = "how many at most, up to 1000")
+            @Parameter(description = "the maximum number of items, up to 1000")
                     @RequestParam(defaultValue = LIMIT)
                     int limit,
             @Parameter(description = "whether to include internal topics")
@@ -96,7 +97,7 @@ public final class DashboardController {
     /** A page of consumer groups. */
     @GetMapping("/groups")
     GroupPage groups(
-            @Parameter(description = "a part of the name") @RequestParam(defaultValue = "")
+            @Parameter(description = "a substring of the name") @RequestParam(defaultValue = "")
                     String q,
             @Parameter(schema = @Schema(allowableValues = {"name", "lag", "seconds", "members"}))
                     @RequestParam(defaultValue = "name")
@@ -104,9 +105,10 @@ public final class DashboardController {
             @Parameter(schema = @Schema(allowableValues = {"asc", "desc"}))
                     @RequestParam(defaultValue = "asc")
                     String order,
-            @Parameter(description = "how many to skip") @RequestParam(defaultValue = "0")
+            @Parameter(description = "the number of items to skip")
+                    @RequestParam(defaultValue = "0")
                     int offset,
-            @Parameter(description = "how many at most, up to 1000")
+            @Parameter(description = "the maximum number of items, up to 1000")
                     @RequestParam(defaultValue = LIMIT)
                     int limit) {
         Map<String, String> query = new HashMap<>();
@@ -136,7 +138,9 @@ public final class DashboardController {
             @Parameter(schema = @Schema(allowableValues = {"15m", "24h", "30d"}))
                     @RequestParam(defaultValue = "15m")
                     String range,
-            @Parameter(description = "such as bytes_in,topic/orders/records_in; up to 50")
+            @Parameter(
+                            description =
+                                    "series names such as bytes_in,topic/orders/records_in; up to 50")
                     @RequestParam(defaultValue = "")
                     String names) {
         Map<String, String> query = Map.of("range", range, "names", names);
@@ -153,13 +157,13 @@ public final class DashboardController {
             @Parameter(description = "types such as LEADER_CHANGED or kinds such as election")
                     @RequestParam(defaultValue = "")
                     String type,
-            @Parameter(description = "a part of the subject, the type or the principal")
+            @Parameter(description = "a substring of the subject, the type or the principal")
                     @RequestParam(defaultValue = "")
                     String q,
-            @Parameter(description = "the earliest time, in ms since 1970")
+            @Parameter(description = "the start time, in ms since the epoch")
                     @RequestParam(defaultValue = "0")
                     long from,
-            @Parameter(description = "the latest time, excluded") @RequestParam(defaultValue = LAST)
+            @Parameter(description = "the end time, exclusive") @RequestParam(defaultValue = LAST)
                     long to) {
         return views.get(new Channel.Events(before, limit, type, q, from, to), EventPage.class);
     }

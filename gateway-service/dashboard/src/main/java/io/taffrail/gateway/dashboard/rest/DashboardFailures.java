@@ -58,7 +58,7 @@ public final class DashboardFailures {
     @ExceptionHandler
     ResponseEntity<?> onBody(HttpMessageNotReadableException failure, HttpServletRequest request) {
         return answer(
-                Problem.badRequest("the body is missing or broke off: send one JSON object"),
+                Problem.badRequest("the body is missing or truncated: send one JSON object"),
                 request);
     }
 
@@ -77,7 +77,7 @@ public final class DashboardFailures {
                         500,
                         "internal",
                         "Internal error",
-                        "the gateway failed; its log says why",
+                        "internal error in the gateway; see its log",
                         true),
                 request);
     }

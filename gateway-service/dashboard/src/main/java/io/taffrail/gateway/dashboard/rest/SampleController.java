@@ -53,7 +53,9 @@ public final class SampleController {
     @GetMapping("/topics/{topic}/keys")
     KeySample keys(
             @PathVariable("topic") String topic,
-            @Parameter(description = "how many to read at most, up to 10000; takes 2 s at most")
+            @Parameter(
+                            description =
+                                    "the maximum number of records to read, up to 10000; reading takes at most 2 s")
                     @RequestParam(defaultValue = RECORDS)
                     int records) {
         within("records", records, KeySampler.RECORDS_MAX);
@@ -64,13 +66,13 @@ public final class SampleController {
     @GetMapping("/topics/{topic}/schema-suggestion")
     SuggestedSchema schemaSuggestion(
             @PathVariable("topic") String topic,
-            @Parameter(description = "AVRO or JSON; without it the one that suits the records")
+            @Parameter(description = "AVRO or JSON; by default, the type that suits the records")
                     @RequestParam(required = false)
                     @Nullable String type) {
         SchemaType wanted = type == null || type.isBlank() ? null : SchemaType.parse(type);
         if (wanted == null && type != null && !type.isBlank()) {
             throw new ProblemException(
-                    Problem.badRequest("type " + type + " is not a language: use AVRO or JSON"));
+                    Problem.badRequest("unknown schema type " + type + ": use AVRO or JSON"));
         }
         return answer(
                 () -> {
@@ -91,16 +93,16 @@ public final class SampleController {
     @GetMapping("/topics/{topic}/volume")
     Volume volume(
             @PathVariable("topic") String topic,
-            @Parameter(description = "how far back, in ms; ignored with from")
+            @Parameter(description = "how far back to look, in ms; ignored if from is set")
                     @RequestParam(defaultValue = RANGE_MS)
                     long range,
-            @Parameter(description = "the earliest time, in ms since 1970")
+            @Parameter(description = "the start time, in ms since the epoch")
                     @RequestParam(required = false)
                     @Nullable Long from,
-            @Parameter(description = "the latest time, excluded; now, if not given")
+            @Parameter(description = "the end time, exclusive; defaults to now")
                     @RequestParam(required = false)
                     @Nullable Long to,
-            @Parameter(description = "how many intervals at most, up to 120")
+            @Parameter(description = "the maximum number of intervals, up to 120")
                     @RequestParam(defaultValue = BUCKETS)
                     int buckets) {
         within("buckets", buckets, VolumeCounter.BUCKETS_MAX);
@@ -138,9 +140,9 @@ public final class SampleController {
                     Problem.overloaded(
                             "the leaders of "
                                     + topic
-                                    + " did not answer within "
+                                    + " did not respond within "
                                     + WAIT_S_MAX
-                                    + " s: try again"));
+                                    + " s: retry"));
         } catch (ProblemException e) {
             throw e;
         } catch (Exception e) {

@@ -58,7 +58,7 @@ public final class SqlController {
 
     /** The answer has columns, rows and what was not read. */
     @PostMapping("/sql")
-    @Operation(summary = "Answer a statement in SQL, in which topics are tables")
+    @Operation(summary = "Run a SQL query over topics as tables")
     void sql(
             HttpServletRequest request,
             HttpServletResponse response,
@@ -95,7 +95,7 @@ public final class SqlController {
                     Problem.badRequest(
                             "the statement has "
                                     + sql.length()
-                                    + " characters, more than "
+                                    + " characters, but the limit is "
                                     + STATEMENT_CHARS_MAX
                                     + ": shorten it"));
         }

@@ -76,7 +76,7 @@ public final class NewestRecords {
         if (!places.tryAcquire()) {
             return Answer.refused(
                     Rejection.THROTTLING_QUOTA_EXCEEDED,
-                    SAMPLES_MAX + " samples are running already: try again in 2 s");
+                    SAMPLES_MAX + " samples are already running: retry in 2 s");
         }
         try {
             return new Run(recordsMax, taker, clock.nanoTime()).read(image);
@@ -108,7 +108,7 @@ public final class NewestRecords {
             if (bounds == null) {
                 return Answer.refused(
                         Rejection.REQUEST_TIMED_OUT,
-                        "the leaders of " + topic.name() + " did not answer within 2 s: try again");
+                        "the leaders of " + topic.name() + " did not respond within 2 s: retry");
             }
             List<SampledPart> parts =
                     partitions.stream().map(each -> new SampledPart(each, bounds)).toList();
@@ -184,7 +184,7 @@ public final class NewestRecords {
             } catch (TimeoutException e) {
                 return null;
             } catch (ExecutionException e) {
-                throw new IllegalStateException("reading for a sample failed", e.getCause());
+                throw new IllegalStateException("reading a sample failed", e.getCause());
             }
         }
     }

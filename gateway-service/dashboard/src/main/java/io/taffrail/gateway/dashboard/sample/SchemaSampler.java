@@ -99,17 +99,17 @@ public final class SchemaSampler {
 
         String whyNone(String topic) {
             if (withSchema > 0) {
-                return "the newest records of %s have a schema already: that with the id %s"
+                return "the newest records of %s already have a schema, with id %s"
                         .formatted(topic, schemaIds.last());
             }
             if (withoutJson + tooLarge > 0) {
                 return "none of the newest records of "
                         + topic
-                        + " is JSON: write its schema by hand";
+                        + " is JSON: write its schema manually";
             }
             return withoutValue > 0
                     ? "the newest records of " + topic + " have no values"
-                    : "topic " + topic + " has no records: send some in JSON, and ask again";
+                    : "topic " + topic + " has no records: produce some JSON records, then retry";
         }
 
         List<String> notes() {
@@ -125,8 +125,8 @@ public final class SchemaSampler {
                 notes.add(
                         records
                                 + (records == 1
-                                        ? " record was left out: "
-                                        : " records were left out: ")
+                                        ? " record was skipped: "
+                                        : " records were skipped: ")
                                 + why);
             }
         }

@@ -47,7 +47,7 @@ final class ReadableTopics implements Topics {
     private static final int SAMPLE_BYTES_MAX = 8 << 20;
 
     static final Rejected STOPPED =
-            new Rejected(Rejection.REQUEST_TIMED_OUT, "the statement was stopped");
+            new Rejected(Rejection.REQUEST_TIMED_OUT, "the statement was cancelled");
 
     private final Logs logs;
     private final CallerAccess caller;
@@ -112,7 +112,7 @@ final class ReadableTopics implements Topics {
         LogSpan read = recordsMax == 0 ? wanted : wanted.newest(recordsMax);
         if (read.records() < wanted.records()) {
             notes.add(
-                    "%s: read the newest %,d of %,d records; raise max_records to read more"
+                    "%s: read the newest %,d of %,d records; increase max_records to read more"
                             .formatted(topic, read.records(), wanted.records()));
         }
         return new OpenedLog(all, read, right);
@@ -124,7 +124,7 @@ final class ReadableTopics implements Topics {
             throw new StatementRefused(
                     new Rejected(
                             Rejection.UNKNOWN_TOPIC_OR_PARTITION,
-                            "topic " + topic + " was deleted just now"));
+                            "topic " + topic + " was just deleted"));
         }
         List<TopicPartition> partitions =
                 image.partitions().stream()
@@ -213,7 +213,7 @@ final class ReadableTopics implements Topics {
             Thread.currentThread().interrupt();
             throw new StatementRefused(STOPPED);
         } catch (ExecutionException e) {
-            throw new IllegalStateException("looking for offsets failed", e.getCause());
+            throw new IllegalStateException("the offset lookup failed", e.getCause());
         }
     }
 

@@ -30,10 +30,9 @@ public final class RunningStatement {
                     .completeOnTimeout(
                             Answer.refused(
                                     Rejection.REQUEST_TIMED_OUT,
-                                    "there is no answer after "
+                                    "the query timed out after "
                                             + TIME_S_MAX
-                                            + " s: read less, with max_records or a condition on"
-                                            + " timestamp, or run the statement with taffrail sql"),
+                                            + " s: limit it with max_records or a condition on timestamp, or run it with taffrail sql"),
                             TIME_S_MAX,
                             TimeUnit.SECONDS);
     private boolean isCancelled;
@@ -107,7 +106,8 @@ public final class RunningStatement {
     /** The engine suggests its own settings, which cannot be changed here. */
     private String explained(String message) {
         return message.startsWith(SqlFailure.OUT_OF_MEMORY)
-                ? "the statement needs more than the %d MB that the gateway has for one: group or sort less, or run it with taffrail sql, which can take more"
+                ? ("the statement exceeds the gateway's memory limit of %d MB: group or sort less data, or run"
+                                + " it with taffrail sql, which can use more memory")
                         .formatted(engines.memoryBytes() >> 20)
                 : message;
     }

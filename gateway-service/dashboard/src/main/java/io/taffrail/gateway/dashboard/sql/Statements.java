@@ -45,9 +45,9 @@ public final class Statements implements AutoCloseable {
         if (!places.tryAcquire()) {
             return Answer.refused(
                     Rejection.THROTTLING_QUOTA_EXCEEDED,
-                    RUNNING_MAX
-                            + " statements are running on this gateway, which is the maximum: try"
-                            + " again when one has ended");
+                    "this gateway has reached its limit of "
+                            + RUNNING_MAX
+                            + " running statements: retry when one has finished");
         }
         var statement = new RunningStatement(new ReadableTopics(logs, caller, recordsMax), engines);
         Thread.ofPlatform().daemon().name("sql").start(() -> statement.run(sql, places::release));

@@ -195,7 +195,7 @@ final class RecordTrace {
         } catch (TimeoutException e) {
             // Still pending: the next call waits for it.
         } catch (ExecutionException e) {
-            throw new IllegalStateException("asking about " + partition + " failed", e.getCause());
+            throw new IllegalStateException("querying " + partition + " failed", e.getCause());
         }
     }
 

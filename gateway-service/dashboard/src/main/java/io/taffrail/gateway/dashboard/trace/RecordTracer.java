@@ -57,7 +57,7 @@ public final class RecordTracer {
         if (!places.tryAcquire()) {
             return Answer.refused(
                     Rejection.THROTTLING_QUOTA_EXCEEDED,
-                    FOLLOWED_MAX + " records are being traced already: try again in 1 s");
+                    FOLLOWED_MAX + " records are already being traced: retry in 1 s");
         }
         try {
             boolean isKnown = topics.image().topic(topicName) != null;
@@ -92,7 +92,7 @@ public final class RecordTracer {
                             + topic.name()
                             + " has no partition "
                             + placed.partition()
-                            + ": it has 0 to "
+                            + ": use a partition from 0 to "
                             + (topic.partitions().size() - 1));
         }
         var start =

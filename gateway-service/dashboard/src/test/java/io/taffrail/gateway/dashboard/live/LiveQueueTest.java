@@ -52,7 +52,7 @@ class LiveQueueTest {
         await().until(socket::isClosed);
         // What was being written is finished, and then comes the end.
         assertThat(client.sent().length).isLessThan(3 * FRAME_BYTES);
-        assertThat(client.text()).endsWith("the client reads too slowly: connect again");
+        assertThat(client.text()).endsWith("the client is reading too slowly: reconnect");
         assertThat(client.closeCode()).isEqualTo(CloseCode.TRY_AGAIN_LATER);
         await().until(() -> waitingBytesOfAll.get() == 0);
     }
@@ -126,7 +126,7 @@ class LiveQueueTest {
         /** Of the last frame: two bytes before its reason. */
         int closeCode() {
             byte[] all = sent();
-            int reasonBytes = "the client reads too slowly: connect again".length();
+            int reasonBytes = "the client is reading too slowly: reconnect".length();
             int at = all.length - reasonBytes - 2;
             return (all[at] & 0xff) << 8 | all[at + 1] & 0xff;
         }

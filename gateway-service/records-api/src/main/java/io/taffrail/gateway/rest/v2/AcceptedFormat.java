@@ -55,7 +55,7 @@ final class AcceptedFormat {
                         "Not acceptable",
                         "Accept is "
                                 + header
-                                + ", and the consumer was made with the format "
+                                + ", but the consumer was created with format "
                                 + ProxyFormats.nameOf(format)
                                 + ": accept "
                                 + ours,

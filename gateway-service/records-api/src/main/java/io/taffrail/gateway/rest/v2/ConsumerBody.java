@@ -49,14 +49,14 @@ final class ConsumerBody {
                     Problem.badRequest(
                             fault == null
                                     ? "the body is not a JSON object"
-                                    : "the body is not JSON at " + fault));
+                                    : "the body is not valid JSON at " + fault));
         }
         String stranger = JsonObject.stranger(new JsonObject(text, 0, text.length), known);
         if (stranger != null) {
             throw unprocessable(
-                    "\""
+                    "unknown field \""
                             + stranger
-                            + "\" is not known here: use "
+                            + "\": use "
                             + String.join(", ", new TreeSet<>(known)));
         }
         return new ConsumerBody(text);
@@ -109,7 +109,7 @@ final class ConsumerBody {
                                                 + partition
                                                 + " is "
                                                 + text
-                                                + " and no number from 0");
+                                                + ", which is not a non-negative integer");
                             }
                             offsets.put(partition, offset);
                         });
@@ -144,8 +144,7 @@ final class ConsumerBody {
                                         + partition
                                         + " is "
                                         + text
-                                        + ": give a time such as 2026-11-20T10:00:00Z, or"
-                                        + " milliseconds since 1970");
+                                        + ": use a time such as 2026-11-20T10:00:00Z, or milliseconds since the epoch");
                     }
                     timestamps.put(partition, timestampMs);
                 });
@@ -160,7 +159,7 @@ final class ConsumerBody {
         while (array.next()) {
             if (!array.isObject()) {
                 throw unprocessable(
-                        "\"" + list + "\" has " + array.text() + ", which is not an object");
+                        "\"" + list + "\" contains " + array.text() + ", which is not an object");
             }
             Map<String, String> members = new LinkedHashMap<>();
             var object = new JsonObject(bytes, array.start(), array.end());
@@ -180,7 +179,8 @@ final class ConsumerBody {
         Long partition = text == null ? null : number(text);
         if (topic == null || partition == null || partition < 0 || partition > Integer.MAX_VALUE) {
             throw unprocessable(
-                    members + " names no partition: give \"topic\" and \"partition\", from 0");
+                    members
+                            + " does not identify a partition: specify \"topic\" and a non-negative \"partition\"");
         }
         return new TopicPartition(topic, partition.intValue());
     }
@@ -195,10 +195,9 @@ final class ConsumerBody {
                 if (number == null || number < 0 || number > Integer.MAX_VALUE) {
                     throw new ProblemException(
                             Problem.badRequest(
-                                    "partition="
+                                    "invalid partition="
                                             + text
-                                            + " is not a partition: write topic:0, and the parameter"
-                                            + " as often as need be"));
+                                            + ": use topic:0, and repeat the parameter for each partition"));
                 }
                 partitions.add(new TopicPartition(text.substring(0, colon), number.intValue()));
             }
@@ -211,7 +210,7 @@ final class ConsumerBody {
         while (members.next()) {
             if (members.name().equals(name) && !members.isNull()) {
                 if (!members.isArray()) {
-                    throw unprocessable("\"" + name + "\" is not a list");
+                    throw unprocessable("\"" + name + "\" is not an array");
                 }
                 return members.array();
             }

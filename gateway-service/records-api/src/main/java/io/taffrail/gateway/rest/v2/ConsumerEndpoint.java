@@ -52,7 +52,7 @@ final class ConsumerEndpoint {
         if (topics != null && pattern != null) {
             throw new ProblemException(
                     PullProblems.state(
-                            "\"topics\" and \"topic_pattern\" exclude each other: give one"));
+                            "\"topics\" and \"topic_pattern\" are mutually exclusive: specify only one"));
         }
         if (topics != null) {
             consumer.subscribe(topics);
@@ -253,7 +253,7 @@ final class ConsumerEndpoint {
                                         + topic.name()
                                         + " has no partition "
                                         + partition.partition()
-                                        + ": it has 0 to "
+                                        + ": use a partition from 0 to "
                                         + (topic.partitions().size() - 1),
                                 false));
             }

@@ -73,10 +73,9 @@ final class ConsumerSettings {
         DataFormat format = ProxyFormats.parse(name.toLowerCase(Locale.ROOT));
         if (format == null) {
             throw invalid(
-                    "format "
+                    "unknown format "
                             + name
-                            + " is not known: use json, binary, text, avro, jsonschema or"
-                            + " protobuf");
+                            + ": use json, binary, text, avro, jsonschema or protobuf");
         }
         return format;
     }
@@ -88,9 +87,7 @@ final class ConsumerSettings {
             case "none" -> Reset.NONE;
             default ->
                     throw invalid(
-                            "auto.offset.reset "
-                                    + name
-                                    + " is not known: use earliest, latest or none");
+                            "unknown auto.offset.reset " + name + ": use earliest, latest or none");
         };
     }
 
@@ -113,9 +110,9 @@ final class ConsumerSettings {
             case "read_uncommitted" -> Isolation.UNCOMMITTED;
             default ->
                     throw invalid(
-                            "isolation.level "
+                            "unknown isolation.level "
                                     + level
-                                    + " is not known: use read_committed or read_uncommitted");
+                                    + ": use read_committed or read_uncommitted");
         };
     }
 
@@ -138,8 +135,15 @@ final class ConsumerSettings {
                             400,
                             40001,
                             "consumer-setting",
-                            "Consumer setting out of bounds",
-                            name + " " + text + " is not from " + min + " to " + max + ", nor -1",
+                            "Consumer setting out of range",
+                            name
+                                    + " "
+                                    + text
+                                    + " is out of range: use "
+                                    + min
+                                    + " to "
+                                    + max
+                                    + ", or -1",
                             false));
         }
         return (int) number;

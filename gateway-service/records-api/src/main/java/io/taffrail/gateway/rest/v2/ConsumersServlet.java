@@ -91,7 +91,7 @@ public final class ConsumersServlet extends HttpServlet {
                             500,
                             "internal",
                             "Internal error",
-                            "the gateway failed; its log says why",
+                            "internal error in the gateway; see its log",
                             true));
         }
     }
@@ -247,16 +247,16 @@ public final class ConsumersServlet extends HttpServlet {
                         405,
                         "method-not-allowed",
                         "Method not allowed",
-                        call.method() + " is not possible here: use " + allowed,
+                        call.method() + " is not allowed on this resource: use " + allowed,
                         false));
     }
 
     private static ProblemException unknown(HttpCall call) {
         return new ProblemException(
                 Problem.notFound(
-                        "there is nothing at "
+                        "no endpoint at "
                                 + call.path()
-                                + ": /openapi.json lists what there is"));
+                                + ": see /openapi.json for the available endpoints"));
     }
 
     /** Gives up connections to other gateways. */

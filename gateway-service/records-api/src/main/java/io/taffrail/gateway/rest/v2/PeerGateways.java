@@ -138,7 +138,7 @@ final class PeerGateways {
                     throw e;
                 }
                 call.response().reset();
-                throw away(name, "gateway " + gateway.id() + " broke off its answer");
+                throw away(name, "gateway " + gateway.id() + " aborted its response");
             }
         }
         if (unreached != null) {
@@ -161,10 +161,10 @@ final class PeerGateways {
 
     private static String inWords(IOException e) {
         return switch (e) {
-            case HttpConnectTimeoutException _ -> "takes no connection";
-            case HttpTimeoutException _ -> "does not answer in time";
-            case ConnectException _ -> "takes no connection";
-            default -> "ended the connection";
+            case HttpConnectTimeoutException _ -> "is not accepting connections";
+            case HttpTimeoutException _ -> "did not respond in time";
+            case ConnectException _ -> "is not accepting connections";
+            default -> "closed the connection";
         };
     }
 
@@ -174,13 +174,12 @@ final class PeerGateways {
                         503,
                         50302,
                         "gateway-away",
-                        "Gateway not reached",
+                        "Gateway unreachable",
                         "consumer "
                                 + name
                                 + " is not on this gateway, and "
                                 + why
-                                + ": try again, or create it again if that gateway does not come"
-                                + " back",
+                                + ": retry, or recreate the consumer if that gateway does not come back",
                         true));
     }
 

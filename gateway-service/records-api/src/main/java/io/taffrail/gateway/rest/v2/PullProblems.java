@@ -20,7 +20,8 @@ final class PullProblems {
             case EXISTS ->
                     new Problem(409, 40902, "consumer-exists", "Consumer exists", detail, false);
             case TOO_MANY ->
-                    new Problem(429, 42901, "too-many-consumers", "Too many", detail, true);
+                    new Problem(
+                            429, 42901, "too-many-consumers", "Too many consumers", detail, true);
             case BUSY -> Problem.overloaded(detail);
             case CLUSTER -> {
                 Rejected rejected = refused.rejected();

@@ -27,7 +27,7 @@ final class RegistryRights {
             objection =
                     new Rejected(
                             Rejection.CLUSTER_AUTHORIZATION_FAILED,
-                            "a token for a page is good for the records of its topic only");
+                            "a browser token is valid only for the records of its topic");
         }
         if (objection != null) {
             throw new ProblemException(Problem.of(objection));

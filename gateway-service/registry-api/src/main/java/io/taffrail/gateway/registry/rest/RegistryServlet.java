@@ -76,7 +76,7 @@ public final class RegistryServlet extends HttpServlet {
                     "{} {} ended: {}", request.getMethod(), request.getRequestURI(), e.toString());
         } catch (RuntimeException e) {
             LOG.error("{} {} failed", request.getMethod(), request.getRequestURI(), e);
-            fail(request, response, 500, "the gateway failed; its log says why");
+            fail(request, response, 500, "internal error in the gateway; see its log");
         }
     }
 

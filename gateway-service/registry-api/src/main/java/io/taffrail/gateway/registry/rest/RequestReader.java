@@ -85,7 +85,7 @@ final class RequestReader {
         boolean isNew =
                 !OF_SCHEMA.contains(member) && unknown.size() < UNKNOWN_MAX && unknown.add(member);
         if (isNew) {
-            LOG.warn("the member \"{}\" of schemas has no effect in this registry", member);
+            LOG.warn("the schema field \"{}\" has no effect in this registry", member);
         }
     }
 
@@ -105,9 +105,9 @@ final class RequestReader {
             Integer version = number(each, "version");
             if (name == null || subject == null || version == null) {
                 throw Refusal.invalidSchema(
-                        "a reference is "
+                        "invalid reference "
                                 + each
-                                + ": write {\"name\":..,\"subject\":..,\"version\":1}");
+                                + ": use {\"name\":..,\"subject\":..,\"version\":1}");
             }
             references.add(new Reference(name, subject, version));
         }
@@ -149,7 +149,8 @@ final class RequestReader {
             byte[] text = body.bytes();
             JsonFault fault = JsonFault.of(text, 0, text.length);
             if (fault != null) {
-                throw new ProblemException(Problem.badRequest("the body is not JSON at " + fault));
+                throw new ProblemException(
+                        Problem.badRequest("the body is not valid JSON at " + fault));
             }
             JsonNode object = JSON.readTree(text);
             if (!object.isObject()) {
@@ -159,7 +160,7 @@ final class RequestReader {
             return object;
         } catch (JacksonException e) {
             throw new ProblemException(
-                    Problem.badRequest("the body cannot be read: " + e.getOriginalMessage()));
+                    Problem.badRequest("the body cannot be parsed: " + e.getOriginalMessage()));
         }
     }
 

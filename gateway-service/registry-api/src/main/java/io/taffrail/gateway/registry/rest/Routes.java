@@ -86,7 +86,7 @@ final class Routes {
             case "version" -> answer.put("version", version).put("commitId", "");
             default ->
                     throw new ProblemException(
-                            Problem.notFound("there is nothing at " + request.call().path()));
+                            Problem.notFound("no endpoint at " + request.call().path()));
         };
     }
 }

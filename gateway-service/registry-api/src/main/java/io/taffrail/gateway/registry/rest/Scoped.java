@@ -75,7 +75,7 @@ record Scoped(HttpCall call, String context, List<String> path) {
             return Integer.parseInt(segment(index));
         } catch (NumberFormatException e) {
             throw new ProblemException(
-                    Problem.notFound("id " + segment(index) + " is not a whole number"));
+                    Problem.notFound("id " + segment(index) + " is not an integer"));
         }
     }
 
@@ -98,15 +98,15 @@ record Scoped(HttpCall call, String context, List<String> path) {
                         405,
                         "method-not-allowed",
                         "Method not allowed",
-                        call.method() + " is not possible here: use " + allowed,
+                        call.method() + " is not allowed on this resource: use " + allowed,
                         false));
     }
 
     ProblemException unknown() {
         return new ProblemException(
                 Problem.notFound(
-                        "there is nothing at "
+                        "no endpoint at "
                                 + call.path()
-                                + ": /openapi.json lists what there is"));
+                                + ": see /openapi.json for the available endpoints"));
     }
 }

@@ -106,10 +106,9 @@ public final class ClassicProtocol {
                 MemberSessions.renew(group, member, turn);
             }
             if (group.members().size() > settings.get().maxSize()) {
-                rebalance.beginOrGoOn(
-                        group, Trigger.other("it is larger than group.max.size"), turn);
+                rebalance.beginOrGoOn(group, Trigger.other("it exceeds group.max.size"), turn);
             } else if (group.leader() == null) {
-                rebalance.beginOrGoOn(group, Trigger.other("it has had no leader yet"), turn);
+                rebalance.beginOrGoOn(group, Trigger.other("it has no leader yet"), turn);
             }
         }
     }
@@ -248,7 +247,7 @@ public final class ClassicProtocol {
         }
         return new Rejected(
                 Rejection.INCONSISTENT_GROUP_PROTOCOL,
-                "group %s has members of group.protocol %s: set group.protocol=%s, or stop them first"
+                "group %s has members with group.protocol %s: set group.protocol=%s, or stop them first"
                         .formatted(
                                 join.groupId(),
                                 membership.type().wireName(),
@@ -262,9 +261,7 @@ public final class ClassicProtocol {
 
     private static @Nullable Rejected nameless(String groupId) {
         return groupId.isEmpty()
-                ? new Rejected(
-                        Rejection.INVALID_GROUP_ID,
-                        "a group with members needs a name: set group.id")
+                ? new Rejected(Rejection.INVALID_GROUP_ID, "the group id is empty: set group.id")
                 : null;
     }
 

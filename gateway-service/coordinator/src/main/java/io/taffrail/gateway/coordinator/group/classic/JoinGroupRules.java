@@ -41,14 +41,15 @@ final class JoinGroupRules {
             turn.refuse(
                     reply,
                     Rejection.GROUP_MAX_SIZE_REACHED,
-                    "group %s may have group.max.size %d members, and has them: raise it"
+                    "group %s has reached its group.max.size of %d members: increase the limit"
                             .formatted(group.id(), settings.get().maxSize()));
             sendAway(group, join.memberId(), turn);
         } else if (!group.canAgreeWith(join)) {
             turn.refuse(
                     reply,
                     Rejection.INCONSISTENT_GROUP_PROTOCOL,
-                    "group %s is of %s, and shares none of the protocols %s of %s: let all members offer a common one"
+                    ("group %s has %s and supports none of the protocols %s of %s: all members must support a"
+                                    + " common protocol")
                             .formatted(
                                     group.id(),
                                     group.protocolType().isEmpty()
@@ -126,7 +127,7 @@ final class JoinGroupRules {
         PendingReplies.joinOf(group, member, reply, turn);
         MemberSessions.beginNew(group, member, turn);
         rebalance.beginOrGoOn(
-                group, Trigger.joined(member, "member " + member.id() + " is new"), turn);
+                group, Trigger.joined(member, "new member " + member.id() + " joined"), turn);
     }
 
     private void welcomeMember(
@@ -152,7 +153,9 @@ final class JoinGroupRules {
             member.update(join);
             PendingReplies.joinOf(group, member, reply, turn);
             String reason =
-                    isUnchanged ? "leader %s joins again" : "member %s offers something else";
+                    isUnchanged
+                            ? "leader %s rejoined"
+                            : "member %s changed its protocols or subscription";
             rebalance.beginOrGoOn(
                     group, Trigger.joined(member, reason.formatted(member.id())), turn);
         }

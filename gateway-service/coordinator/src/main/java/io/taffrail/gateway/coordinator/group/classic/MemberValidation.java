@@ -19,7 +19,7 @@ final class MemberValidation {
             if (!known.id().equals(memberId)) {
                 return new Rejected(
                         Rejection.FENCED_INSTANCE_ID,
-                        "static member %s of group %s is %s by now, and no longer %s: give each process an instance id of its own"
+                        "static member %s of group %s is now %s, not %s: give each process a unique instance id"
                                 .formatted(instanceId, group.id(), known.id(), memberId));
             }
         }
@@ -35,7 +35,7 @@ final class MemberValidation {
         if (generation != group.generation()) {
             return new Rejected(
                     Rejection.ILLEGAL_GENERATION,
-                    "member %s is of generation %d, and group %s is at %d: join again"
+                    "member %s has generation %d, but group %s is at generation %d: rejoin the group"
                             .formatted(memberId, generation, group.id(), group.generation()));
         }
         return null;
@@ -61,7 +61,7 @@ final class MemberValidation {
         } else if (!isTransactional) {
             return new Rejected(
                     Rejection.UNKNOWN_MEMBER_ID,
-                    "group %s has %d members, and only they commit: stop them first"
+                    "group %s has %d active members, and only they can commit: stop them first"
                             .formatted(group.id(), group.members().size()));
         }
         if (!isTransactional && group.is(ClassicState.COMPLETING_REBALANCE)) {
@@ -74,13 +74,13 @@ final class MemberValidation {
     static Rejected unknown(String groupId, String who) {
         return new Rejected(
                 Rejection.UNKNOWN_MEMBER_ID,
-                "group %s has no %s: join again, without a member id".formatted(groupId, who));
+                "group %s has no %s: rejoin without a member id".formatted(groupId, who));
     }
 
     static Rejected rebalancing(ClassicGroup group) {
         return new Rejected(
                 Rejection.REBALANCE_IN_PROGRESS,
-                "group %s rebalances after generation %d: join again"
+                "group %s is rebalancing after generation %d: rejoin the group"
                         .formatted(group.id(), group.generation()));
     }
 }

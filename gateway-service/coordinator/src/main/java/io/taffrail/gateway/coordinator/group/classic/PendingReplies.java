@@ -60,7 +60,7 @@ final class PendingReplies {
     private static Rejected retried(ClassicGroup group, ClassicMember member) {
         return new Rejected(
                 Rejection.REBALANCE_IN_PROGRESS,
-                "member %s of group %s has asked again: the later request is answered"
+                "member %s of group %s sent a newer request, which supersedes this one"
                         .formatted(member.id(), group.id()));
     }
 }

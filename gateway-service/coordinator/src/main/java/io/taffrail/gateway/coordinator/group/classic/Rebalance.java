@@ -45,7 +45,7 @@ final class Rebalance {
 
     private void begin(ClassicGroup group, String reason, Turn<GroupEntry> turn) {
         LOG.info(
-                "group {} rebalances after generation {}: {}",
+                "group {} is rebalancing after generation {}: {}",
                 group.id(),
                 group.generation(),
                 reason);
@@ -111,7 +111,7 @@ final class Rebalance {
         }
         group.beginGeneration(turn.nowMs());
         LOG.info(
-                "group {} begins generation {} with {} members, led by {}",
+                "group {} started generation {} with {} members and leader {}",
                 group.id(),
                 group.generation(),
                 group.members().size(),
@@ -128,7 +128,7 @@ final class Rebalance {
     private static void removeWhoDidNotJoin(ClassicGroup group, Turn<GroupEntry> turn) {
         for (ClassicMember member : List.copyOf(group.members())) {
             if (!member.isAwaitingJoin() && !member.isStatic()) {
-                LOG.info("group {} loses {}, which did not rejoin", group.id(), member.id());
+                LOG.info("group {} removed {}, which did not rejoin", group.id(), member.id());
                 lose(group, Trigger.late(member, "it did not rejoin"), turn);
                 group.remove(member.id());
                 MemberSessions.end(group, member.id(), turn);

@@ -54,14 +54,14 @@ final class StaticReturn {
         rebalance.beginOrGoOn(
                 group,
                 Trigger.joined(
-                        member, "static member " + join.instanceId() + " is back as " + memberId),
+                        member, "static member " + join.instanceId() + " rejoined as " + memberId),
                 turn);
     }
 
     private static Rejected fenced(ClassicGroup group, ClassicMember before) {
         return new Rejected(
                 Rejection.FENCED_INSTANCE_ID,
-                "another process has joined group %s as %s: give each process an instance id of its own"
+                "another process has joined group %s as %s: give each process a unique instance id"
                         .formatted(group.id(), before.instanceId()));
     }
 }

@@ -126,7 +126,7 @@ final class SyncGroupRules {
         }
         return new Rejected(
                 Rejection.INCONSISTENT_GROUP_PROTOCOL,
-                "group %s is of protocol %s %s, and member %s of %s %s: join again"
+                "group %s uses protocol %s %s, but member %s uses %s %s: rejoin the group"
                         .formatted(
                                 group.id(),
                                 group.protocolType(),

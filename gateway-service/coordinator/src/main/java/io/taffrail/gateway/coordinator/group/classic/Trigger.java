@@ -26,7 +26,7 @@ record Trigger(Cause cause, String client, long timeoutMs, String words) {
                 Cause.SESSION_TIMEOUT,
                 member.clientId(),
                 member.sessionTimeoutMs(),
-                "member " + member.id() + " gave no sign of life");
+                "the session of member " + member.id() + " timed out");
     }
 
     static Trigger late(ClassicMember member, String words) {

@@ -100,7 +100,8 @@ final class ClassicJoins {
         if (conversions.policy() == MigrationPolicy.DISABLED) {
             return new Rejected(
                     Rejection.INCONSISTENT_GROUP_PROTOCOL,
-                    "group %s has members of group.protocol consumer, and group.consumer.migration.policy is disabled: set group.protocol=consumer, or stop them first"
+                    ("group %s has members with group.protocol consumer, and group.consumer.migration.policy is"
+                                    + " disabled: set group.protocol=consumer, or stop them first")
                             .formatted(group.id()));
         }
         int sizeMax = settings.get().consumerMaxSize();
@@ -114,7 +115,8 @@ final class ClassicJoins {
         if (!canTakePart) {
             return new Rejected(
                     Rejection.INCONSISTENT_GROUP_PROTOCOL,
-                    "group %s is of consumers, and shares none of the protocols %s of protocol type %s: let all members offer a common one"
+                    ("group %s is a consumer group and supports none of the protocols %s of protocol type %s: all"
+                                    + " members must support a common protocol")
                             .formatted(
                                     group.id(),
                                     join.protocols().stream().map(OfferedProtocol::name).toList(),
@@ -129,7 +131,8 @@ final class ClassicJoins {
     private static Rejected unreadable(ConsumerGroup group, Join join, MalformedEmbedded why) {
         return new Rejected(
                 Rejection.INCONSISTENT_GROUP_PROTOCOL,
-                "the subscription of a member of group %s by protocol %s cannot be read, %s: use an assignor of Kafka's"
+                ("cannot parse the subscription of a member of group %s with protocol %s, %s: use one of"
+                                + " Kafka's assignors")
                         .formatted(group.id(), preferred(join).name(), why.getMessage()));
     }
 

@@ -79,7 +79,8 @@ final class ClassicMemberRequests {
         try {
             version = EmbeddedSubscription.read(classic.preferred().metadata().bytes()).version();
         } catch (MalformedEmbedded e) {
-            throw new IllegalStateException(member.id() + " was let in without a subscription", e);
+            throw new IllegalStateException(
+                    member.id() + " was admitted without a subscription", e);
         }
         return new OpaqueBytes(
                 EmbeddedAssignment.write(
@@ -186,7 +187,7 @@ final class ClassicMemberRequests {
                 ? null
                 : new Rejected(
                         Rejection.ILLEGAL_GENERATION,
-                        "member %s of group %s says generation %d, and is at %d: join again"
+                        "member %s of group %s sent generation %d, but is at generation %d: rejoin the group"
                                 .formatted(memberId, group.id(), generation, member.epoch()));
     }
 
@@ -199,14 +200,15 @@ final class ClassicMemberRequests {
     private static Rejected rebalancing(ConsumerGroup group, ConsumerMember member) {
         return new Rejected(
                 Rejection.REBALANCE_IN_PROGRESS,
-                "group %s is at epoch %d, and member %s is at %d with more to do: join again"
+                ("group %s is at epoch %d, but member %s is at epoch %d with assignment changes pending:"
+                                + " rejoin the group")
                         .formatted(group.id(), group.epoch(), member.id(), member.epoch()));
     }
 
     private static Rejected otherProtocol(ConsumerGroup group, Sync sync, String protocolName) {
         return new Rejected(
                 Rejection.INCONSISTENT_GROUP_PROTOCOL,
-                "member %s of group %s joined by protocol consumer %s, and syncs by %s %s: join again"
+                "member %s of group %s joined with protocol consumer %s, but synced with %s %s: rejoin the group"
                         .formatted(
                                 sync.memberId(),
                                 group.id(),

@@ -13,7 +13,7 @@ public record ClassicMemberState(int sessionTimeoutMs, List<OfferedProtocol> pro
 
     public ClassicMemberState {
         if (protocols.isEmpty()) {
-            throw new IllegalArgumentException("a classic member offers no protocol");
+            throw new IllegalArgumentException("a classic member supports no protocol");
         }
         protocols = List.copyOf(protocols);
     }

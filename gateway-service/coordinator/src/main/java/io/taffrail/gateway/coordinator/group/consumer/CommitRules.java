@@ -73,9 +73,9 @@ final class CommitRules {
     private static Rejected stale(Rejection reason, ConsumerMember member, int memberEpoch) {
         return new Rejected(
                 reason,
-                "the member epoch "
+                "member epoch "
                         + memberEpoch
-                        + " is not that of member "
+                        + " does not match the epoch of member "
                         + member.id()
                         + ", which is "
                         + member.epoch()

@@ -69,7 +69,7 @@ final class GatewayMembers {
                         .toList();
         if (!gone.isEmpty()) {
             LOG.info(
-                    "group {} goes on without {} members whose gateways are gone, such as {} of {}",
+                    "group {} removed {} members whose gateways are down, such as {} of {}",
                     group.id(),
                     gone.size(),
                     gone.getFirst().id(),
@@ -88,8 +88,7 @@ final class GatewayMembers {
                 ? new Rejected(
                         Rejection.COORDINATOR_NOT_AVAILABLE,
                         heartbeat.clientId()
-                                + " is fenced, and its streams can be in no group: try again when"
-                                + " it is back in the cluster")
+                                + " is fenced, so its streams cannot join a group: retry when it has rejoined the cluster")
                 : null;
     }
 

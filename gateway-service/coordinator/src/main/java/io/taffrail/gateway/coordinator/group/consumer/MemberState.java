@@ -30,6 +30,8 @@ public enum MemberState {
             }
         }
         throw new IllegalArgumentException(
-                "member state " + code + " is none of 0 to 2: a newer version wrote it");
+                "unknown member state "
+                        + code
+                        + ", expected 0 to 2: it was written by a newer version");
     }
 }

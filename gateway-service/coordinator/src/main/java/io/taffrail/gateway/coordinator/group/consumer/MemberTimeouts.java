@@ -92,13 +92,13 @@ final class MemberTimeouts {
                 };
         if (isGone) {
             LOG.info(
-                    "group {} goes on without member {} of epoch {}: {}",
+                    "group {} removed member {} with epoch {}: {}",
                     group.id(),
                     member.id(),
                     member.epoch(),
                     switch (timer) {
-                        case SessionTimer _ -> "it gave no sign of life";
-                        case RevocationTimer _ -> "it did not give partitions up in time";
+                        case SessionTimer _ -> "its session timed out";
+                        case RevocationTimer _ -> "it did not revoke its partitions in time";
                         case JoinTimer _ -> "it did not rejoin in time";
                         case SyncTimer _ -> "it did not sync in time";
                     });

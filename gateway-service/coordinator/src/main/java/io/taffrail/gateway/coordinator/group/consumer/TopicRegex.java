@@ -36,7 +36,10 @@ final class TopicRegex {
         if (text.length() > LENGTH_MAX) {
             throw new UnusableRegex(
                     text.substring(0, 32) + "…",
-                    text.length() + " characters are more than " + LENGTH_MAX + ": shorten it.");
+                    text.length()
+                            + " characters exceed the limit of "
+                            + LENGTH_MAX
+                            + ": shorten it.");
         }
         if (text.length() * repetitions(text) > WRITTEN_OUT_MAX) {
             throw tooLarge(text);
@@ -50,7 +53,7 @@ final class TopicRegex {
         } catch (PatternSyntaxException e) {
             throw new UnusableRegex(text, e.getDescription() + ".");
         } catch (StackOverflowError e) {
-            throw new UnusableRegex(text, "its groups are nested too deep: flatten it.");
+            throw new UnusableRegex(text, "its groups are nested too deeply: flatten it.");
         }
     }
 
@@ -68,9 +71,9 @@ final class TopicRegex {
     private static UnusableRegex tooLarge(String text) {
         return new UnusableRegex(
                 text,
-                "with its repetitions written out it has more than "
+                "with its repetitions expanded, it has more than "
                         + INSTRUCTIONS_MAX
-                        + " steps: repeat less.");
+                        + " steps: use fewer repetitions.");
     }
 
     /** Those of the names that it matches from end to end, in their order. */

@@ -69,7 +69,7 @@ final class Downgrade {
         group.erase(turn);
         members.forEach(member -> ConsumerGroup.endTimers(group.id(), member.id(), turn));
         LOG.info(
-                "group {} of {} members goes on as a classic group from generation {}",
+                "group {} with {} members was downgraded to a classic group at generation {}",
                 group.id(),
                 members.size(),
                 epoch);

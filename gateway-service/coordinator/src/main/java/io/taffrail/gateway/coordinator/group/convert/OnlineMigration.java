@@ -59,8 +59,7 @@ public final class OnlineMigration implements Conversions {
             return group;
         }
         throw new IllegalStateException(
-                "group %s is of %s: there is no way from there"
-                        .formatted(groupId, membership.type()));
+                "group %s uses %s and cannot be migrated".formatted(groupId, membership.type()));
     }
 
     @Override

@@ -165,7 +165,7 @@ final class Upgrade {
             }
         }
         LOG.info(
-                "group {} of {} members goes on as a consumer group from epoch {}",
+                "group {} with {} members was upgraded to a consumer group at epoch {}",
                 groupId,
                 members.size(),
                 generation);

@@ -30,14 +30,14 @@ final class EmbeddedBytes {
             return reading.read(new EmbeddedBytes(bytes));
         } catch (BufferUnderflowException e) {
             throw new MalformedEmbedded(
-                    "%d bytes are not enough for %s".formatted(bytes.length, what));
+                    "%d bytes are too few for %s".formatted(bytes.length, what));
         }
     }
 
     short version() throws MalformedEmbedded {
         short version = bytes.getShort();
         if (version < 0) {
-            throw new MalformedEmbedded("version " + version + " is below 0");
+            throw new MalformedEmbedded("version " + version + " is negative");
         }
         return version;
     }

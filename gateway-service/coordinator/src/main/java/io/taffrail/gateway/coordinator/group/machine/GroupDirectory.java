@@ -68,7 +68,7 @@ final class GroupDirectory {
             turn.refuse(
                     reply,
                     Rejection.NON_EMPTY_GROUP,
-                    "group " + groupId + " has members: stop them first");
+                    "group " + groupId + " has active members: stop them first");
             return;
         }
         offsets.erase(group, turn);

@@ -60,7 +60,7 @@ public final class GroupMachine implements ShardMachine<GroupRequest<?>, GroupEn
             case OffsetRequest<?> request -> offsets.handle(call, request, turn);
             case DirectoryRequest<?> request -> directory.handle(call, request, turn);
             case GroupRequest<?> other ->
-                    throw new IllegalArgumentException("no protocol takes " + other);
+                    throw new IllegalArgumentException("no protocol handles " + other);
         }
     }
 

@@ -99,7 +99,7 @@ final class CommitChecks {
                         Rejection.OFFSET_METADATA_TOO_LARGE,
                         "the metadata of "
                                 + offset.partition()
-                                + " is over offset.metadata.max.bytes "
+                                + " exceeds offset.metadata.max.bytes "
                                 + bound
                                 + ": shorten it");
     }

@@ -144,7 +144,9 @@ public final class GroupOffsets {
             turn.refuse(
                     reply,
                     Rejection.NON_EMPTY_GROUP,
-                    "group " + delete.groupId() + " has members, and what they read is not known");
+                    "group "
+                            + delete.groupId()
+                            + " has active members whose subscriptions are unknown");
             return;
         }
         List<@Nullable Rejected> results = new ArrayList<>();
@@ -161,7 +163,11 @@ public final class GroupOffsets {
     private static Rejected subscribed(String groupId, String topic) {
         return new Rejected(
                 Rejection.GROUP_SUBSCRIBED_TO_TOPIC,
-                "members of group " + groupId + " read " + topic + ": stop them first");
+                "members of group "
+                        + groupId
+                        + " are subscribed to "
+                        + topic
+                        + ": stop them first");
     }
 
     /** Forgets all of a group's offsets. */

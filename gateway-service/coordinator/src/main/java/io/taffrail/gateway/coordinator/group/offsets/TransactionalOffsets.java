@@ -58,7 +58,7 @@ final class TransactionalOffsets {
             turn.refuse(
                     reply,
                     Rejection.CONCURRENT_TRANSACTIONS,
-                    "a transaction of producer %d ended meanwhile: ask its coordinator again"
+                    "a transaction of producer %d completed in the meantime: retry with its coordinator"
                             .formatted(request.producerId()));
             return;
         }

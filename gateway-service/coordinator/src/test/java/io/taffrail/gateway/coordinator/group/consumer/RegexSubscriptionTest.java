@@ -134,7 +134,7 @@ class RegexSubscriptionTest {
     @Test
     void anExpressionIsNotTooLongNorTooDeep() {
         assertThatThrownBy(() -> TopicRegex.parse("a".repeat(5_000)))
-                .hasMessageContaining("5000 characters are more than 4096");
+                .hasMessageContaining("5000 characters exceed the limit of 4096");
         assertThatThrownBy(() -> TopicRegex.parse("(".repeat(2_040) + ")".repeat(2_041)))
                 .isInstanceOf(UnusableRegex.class);
     }
