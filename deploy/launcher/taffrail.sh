@@ -49,7 +49,7 @@ run_node() { # main class, arguments …
     case $option in -Djava.security.auth.login.config=*) set -- "$option" "$@" ;; esac
   done
   # The JVM itself only prints which memory is full.
-  export full_heap="taffrail: this node ends: its heap of ${TAFFRAIL_HEAP:-256m} is full. Increase TAFFRAIL_HEAP."
+  export full_heap="taffrail: this node is shutting down: its heap of ${TAFFRAIL_HEAP:-256m} is full: increase it, for example with TAFFRAIL_HEAP=512m"
   # shellcheck disable=SC2016
   exec "$JAVA_HOME/bin/java" $node_options '-XX:OnOutOfMemoryError=echo "$full_heap" >&2' "-Xmx${TAFFRAIL_HEAP:-256m}" "$@"
 }

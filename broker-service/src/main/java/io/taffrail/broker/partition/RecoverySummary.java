@@ -28,7 +28,7 @@ public final class RecoverySummary {
         }
     }
 
-    /** As in: recovered 3 logs: checked 1024 bytes, cut 17 torn bytes, rebuilt 2 indexes. */
+    /** As in: recovered 3 logs: checked 1024 bytes, truncated 17 torn bytes, rebuilt 2 indexes. */
     public synchronized String describe() {
         return "recovered %d logs: checked %d bytes, truncated %d torn bytes, rebuilt %d indexes"
                 .formatted(checkedLogs, checkedBytes, cutBytes, rebuiltIndexes);

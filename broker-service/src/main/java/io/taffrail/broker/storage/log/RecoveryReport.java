@@ -40,7 +40,7 @@ public record RecoveryReport(
             text.append(bytesChecked).append(" bytes");
         }
         if (bytesCut > 0) {
-            text.append(", cut ").append(bytesCut).append(" torn bytes at offset ");
+            text.append(", truncated ").append(bytesCut).append(" torn bytes at offset ");
             text.append(cutAtOffset);
         }
         if (indexesRebuilt > 0) {

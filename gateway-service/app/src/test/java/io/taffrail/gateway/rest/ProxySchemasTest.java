@@ -158,7 +158,7 @@ class ProxySchemasTest {
                         fifth -> assertThat(fifth).contains("Error: 42206 : ", "age is \\\"x\\\""),
                         sixth ->
                                 assertThat(sixth).contains("\"error_code\":408", "Error: 40801 : "),
-                        last -> assertThat(last).contains("schema_id of value has no effect"));
+                        last -> assertThat(last).contains("schema_id of the value has no effect"));
         assertThat(
                         http.post(
                                         V3 + "three/records:batch",

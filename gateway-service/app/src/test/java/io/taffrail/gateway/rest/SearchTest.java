@@ -126,7 +126,7 @@ class SearchTest {
         for (String parameter : List.of("search", "filter")) {
             var answer = http.get("/topics/refused/records?" + parameter + "=total%3D5");
             assertThat(answer.statusCode()).isEqualTo(400);
-            assertThat(answer.body()).contains(parameter + " 'total=5'", "write /total=5, or");
+            assertThat(answer.body()).contains(parameter + " 'total=5'", "use /total=5, or");
         }
         assertThat(http.get("/topics/refused/records?search=x&wait=5").statusCode()).isEqualTo(400);
     }

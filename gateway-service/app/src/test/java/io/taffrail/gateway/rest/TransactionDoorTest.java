@@ -108,7 +108,7 @@ class TransactionDoorTest {
         Map<String, String> wrong =
                 Map.of(
                         "[1]", "not an object",
-                        "{\"records\":1}", "not a list",
+                        "{\"records\":1}", "not an array",
                         "{\"records\":[]}", "neither records nor offsets",
                         "{\"record\":[]}", "use records and offsets",
                         "{\"records\":[{\"value\":1}]}", "record 0 has no topic",

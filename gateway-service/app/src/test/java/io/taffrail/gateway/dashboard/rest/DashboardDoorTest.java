@@ -247,7 +247,7 @@ class DashboardDoorTest {
         for (var wrong :
                 Map.of(
                                 "topics?sort=color",
-                                "sort color is not known: use name, partitions",
+                                "unknown sort color: use name, partitions",
                                 "topics?limit=0",
                                 "limit 0 is not between 1 and 1000",
                                 "topics?offset=-1",

@@ -118,8 +118,8 @@ class SqlDoorTest {
         assertRefused(400, "{}", "sql is missing");
         assertRefused(
                 400, "{\"sql\":\"SELECT 1\",\"max_records\":-1}", "max_records -1 is negative");
-        assertRefused(400, "SELECT 1", "the body is not JSON");
-        assertRefused(422, "{\"query\":\"SELECT 1\"}", "query is not known here");
+        assertRefused(400, "SELECT 1", "body is not JSON");
+        assertRefused(422, "{\"query\":\"SELECT 1\"}", "Unknown field query");
     }
 
     private static void assertRefused(int status, String body, String why) throws Exception {

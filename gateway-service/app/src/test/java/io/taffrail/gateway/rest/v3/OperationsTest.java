@@ -206,7 +206,7 @@ class OperationsTest {
                         "\"resource_name\":\"crn:///kafka=memory-cluster-id/broker=2/config=num.p")
                 .contains("\"value\":\"3\",\"is_default\":false,\"is_read_only\":false")
                 .contains("\"source\":\"STATIC_BROKER_CONFIG\"")
-                .contains("\"type\":\"INT\",\"documentation\":\"How many partitions")
+                .contains("\"type\":\"INT\",\"documentation\":\"The number of partitions")
                 .contains("\"has_effect\":true");
 
         String change = "{\"data\":[{\"name\":\"num.partitions\",\"value\":\"5\"}]%s}";

@@ -128,7 +128,7 @@ class RecordsTest {
                                                 "Record 1",
                                                 "starts with '['"));
         assertThat(post("ends/records", "{\"value\":").body()).contains("ends in the middle of it");
-        assertThat(post("ends/records", "{,}").body()).contains("not JSON");
+        assertThat(post("ends/records", "{,}").body()).contains("invalid JSON");
         assertThat(post("ends/records", "").body()).contains("422", "Error: 42206", "no record");
     }
 
