@@ -61,7 +61,8 @@ class LogRecoveryTest {
 
         assertThat(report.bytesCut()).isEqualTo(half.length);
         assertThat(report.cutAtOffset()).isEqualTo(5);
-        assertThat(report.describe()).contains("truncated " + half.length + " torn bytes at offset 5");
+        assertThat(report.describe())
+                .contains("truncated " + half.length + " torn bytes at offset 5");
         assertThat(Files.size(log)).isEqualTo(whole);
         assertThat(at.readAll()).hasSize(5);
     }

@@ -79,8 +79,7 @@ class HealthReportTest {
                 .isEqualTo("12 writes to orders were rejected. Reads are not affected.");
         assertThat(problem.advice())
                 .isEqualTo(
-                        "Free some space, or lower retention; writes go on by themselves when there is"
-                                + " room.");
+                        "Free some space, or reduce retention; writes resume automatically when space is available.");
         assertThat(problem.page()).isEqualTo("broker");
         assertThat(problem.name()).isEqualTo("1");
     }

@@ -119,7 +119,7 @@ class SqlDoorTest {
         assertRefused(
                 400, "{\"sql\":\"SELECT 1\",\"max_records\":-1}", "max_records -1 is negative");
         assertRefused(400, "SELECT 1", "body is not JSON");
-        assertRefused(422, "{\"query\":\"SELECT 1\"}", "Unknown field query");
+        assertRefused(422, "{\"query\":\"SELECT 1\"}", "Unrecognized field: query");
     }
 
     private static void assertRefused(int status, String body, String why) throws Exception {
