@@ -30,7 +30,7 @@ public final class Queries {
         for (String statement : Files.readString(Path.of("queries.sql")).split("\n\n")) {
             last = flink.executeSql(statement);
         }
-        System.out.println("the queries run, until you stop them");
+        System.out.println("The queries are running");
         last.await();
     }
 

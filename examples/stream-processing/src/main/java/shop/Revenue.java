@@ -29,7 +29,7 @@ public final class Revenue {
         streams.setStateListener((state, before) -> {
             if (state == KafkaStreams.State.RUNNING) {
                 System.out.println(
-                        "revenue is up: it reads the topic sales and writes the table revenue");
+                        "Running: reading the topic sales and writing the table revenue");
             }
         });
         Runtime.getRuntime().addShutdownHook(new Thread(streams::close));

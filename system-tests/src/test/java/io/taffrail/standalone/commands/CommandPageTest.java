@@ -7,6 +7,7 @@ import io.taffrail.cli.Taffrail;
 import io.taffrail.standalone.Node;
 import io.taffrail.standalone.Standalone;
 import io.taffrail.standalone.http.ConsoleStep;
+import io.taffrail.standalone.manual.Manual;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -32,14 +34,11 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Every command of docs/CLI.md, in its order; run in this process, which is what makes it cheap.
- */
+/** Runs the commands of the command line guides in this process, which avoids starting JVMs. */
 @Tag("system")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CommandPageTest {
 
-    private static final Path PAGE = Path.of("..", "docs", "CLI.md");
     private static final String SHOW_FILE = "cat ";
 
     @TempDir private static Path data;
@@ -60,7 +59,8 @@ class CommandPageTest {
     @Test
     @Order(1)
     void everyCommandPrintsWhatThePageSays() throws Exception {
-        List<ConsoleStep> steps = ConsoleStep.of(Files.readString(PAGE));
+        List<ConsoleStep> steps = Manual.COMMANDS.steps();
+        var softly = new SoftAssertions();
         assertThat(steps).hasSizeGreaterThan(15);
         for (ConsoleStep step : steps) {
             if (step.command().startsWith(SHOW_FILE)) {
@@ -68,10 +68,11 @@ class CommandPageTest {
                 Files.writeString(data.resolve(name), step.output());
                 continue;
             }
-            assertThat(run(words(step.command())).strip())
+            softly.assertThat(run(words(step.command())).strip())
                     .as(step.command())
                     .matches(ConsoleStep.pattern(step.output()));
         }
+        softly.assertAll();
     }
 
     /** As a shell cuts them; what stands in quotes is one. A file is where this test put it. */

@@ -7,24 +7,22 @@ import io.taffrail.standalone.Program;
 import io.taffrail.standalone.Standalone;
 import io.taffrail.standalone.TaffrailCommand;
 import io.taffrail.standalone.http.ConsoleStep;
-import java.nio.file.Files;
+import io.taffrail.standalone.manual.Manual;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * docs/SECURITY.md, from a folder that is secured to users who may do some things and not others.
- */
+/** Runs the commands of the security guides on a node that {@code taffrail secure} has set up. */
 @Tag("system")
 class SecurityPageTest {
 
-    private static final Path PAGE = Path.of("..", "docs", "SECURITY.md");
     private static final Pattern PIPED = Pattern.compile("echo (\\S+) \\| taffrail (.*)");
 
     @TempDir private static Path directory;
@@ -51,13 +49,15 @@ class SecurityPageTest {
     void everyCommandPrintsWhatThePageSaysAndHoldsAtEachDoor() throws Exception {
         assertThat(curl("bob:correct-horse", "/topics").output()).contains("\"error_code\":401");
 
-        List<ConsoleStep> steps = ConsoleStep.of(Files.readString(PAGE));
+        List<ConsoleStep> steps = Manual.SECURITY.steps();
+        var softly = new SoftAssertions();
         assertThat(steps).hasSizeGreaterThan(3);
         for (ConsoleStep step : steps) {
-            assertThat(asTyped(step.command()).strip())
+            softly.assertThat(asTyped(step.command()).strip())
                     .as(step.command())
                     .matches(ConsoleStep.pattern(step.output()));
         }
+        softly.assertAll();
 
         assertThat(curl("alice:" + password, "/topics/orders-1/records -d hello").output())
                 .contains("\"offset\":0");
@@ -86,6 +86,15 @@ class SecurityPageTest {
     }
 
     private static String asTyped(String command) {
+        if (command.startsWith("curl ")) {
+            String environment =
+                    "export CURL_CA_BUNDLE=%s PASSWORD=%s; "
+                            .formatted(data.resolve("clients/ca.pem"), password);
+            String typed =
+                    command.replace("curl ", "curl -s ")
+                            .replace("https://localhost:8080", node.httpUrl());
+            return Program.shell(environment + typed).output();
+        }
         var piped = PIPED.matcher(command);
         return piped.matches()
                 ? run(piped.group(1) + "\n", piped.group(2).split(" "))

@@ -94,7 +94,7 @@ class EmbeddedOptionsTest {
                                 "import io.taffrail.standalone.embedded.EmbeddedCluster;\n"
                                         + "import io.taffrail.standalone.embedded.EmbeddedTaffrail;\n"
                                         + "import java.net.URI;");
-        assertThat(Files.readString(Path.of("../docs/TESTING.md")))
+        assertThat(Files.readString(Path.of("../docs/guides/testing.md")))
                 .contains("```java\n" + shown + "```");
     }
 

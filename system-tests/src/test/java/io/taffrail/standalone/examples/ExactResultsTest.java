@@ -47,10 +47,7 @@ class ExactResultsTest {
             }
             producer.flush();
             Runnable start =
-                    () ->
-                            example.follow(
-                                    "mvn -q compile exec:exec &",
-                                    "the queries run, until you stop them");
+                    () -> example.follow("mvn -q compile exec:exec &", "The queries are running");
             int sold =
                     sellWhileProcessesDie(
                             cluster, example, start, number -> producer.send(purchase(number)));
@@ -72,7 +69,7 @@ class ExactResultsTest {
                     () ->
                             example.follow(
                                     "mvn -q compile exec:java &",
-                                    "revenue is up: it reads the topic sales and writes the table revenue");
+                                    "Running: reading the topic sales and writing the table revenue");
             int sold =
                     sellWhileProcessesDie(
                             cluster,

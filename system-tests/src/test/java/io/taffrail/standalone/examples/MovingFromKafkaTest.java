@@ -52,7 +52,7 @@ class MovingFromKafkaTest {
             example.followReadme();
 
             write(example, 3001, 3100, old);
-            example.follow("./move to taffrail", "taffrail has everything");
+            example.follow("./move to taffrail", "taffrail has all records");
             write(example, 3101, 3200, there);
             // The group had read the first 3000.
             example.follow(
@@ -60,7 +60,7 @@ class MovingFromKafkaTest {
                             + there
                             + " | sort | uniq | wc -l",
                     "200");
-            example.follow("./move to kafka", "kafka has everything");
+            example.follow("./move to kafka", "kafka has all records");
             example.follow("taffrail consume orders" + old + COUNTS, "3200 1");
             example.follow("taffrail consume orders" + there + COUNTS, "3200 1");
         }

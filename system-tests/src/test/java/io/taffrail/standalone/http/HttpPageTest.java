@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.taffrail.standalone.Node;
 import io.taffrail.standalone.Program;
-import io.taffrail.standalone.SecuredNode;
 import io.taffrail.standalone.Standalone;
+import io.taffrail.standalone.manual.Manual;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,15 +15,14 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every command of the page on HTTP, in its order, typed as it stands there. */
+/** Runs the commands of the HTTP guides as they are written. */
 @Tag("system")
 class HttpPageTest {
-
-    private static final Path PAGE = Path.of("..", "docs", "HTTP.md");
 
     /** A stream goes on until somebody ends it. */
     private static final int STREAM_S = 5;
@@ -39,17 +38,13 @@ class HttpPageTest {
     @Test
     void everyCommandPrintsWhatThePageSays() throws Exception {
         Files.write(directory.resolve("pic.png"), Base64.getDecoder().decode(PICTURE));
-        try (Standalone node = Standalone.start(Node.options(directory.resolve("data")));
-                Standalone secured = SecuredNode.start(directory.resolve("secured"))) {
+        try (Standalone node = Standalone.start(Node.options(directory.resolve("data")))) {
             String address = address(node);
-            String securedAddress = address(secured);
             awaitGroupCoordinator(node);
+            var softly = new SoftAssertions();
             int run = 0;
-            for (ConsoleStep step : ConsoleStep.of(Files.readString(PAGE))) {
-                String command =
-                        step.command()
-                                .replace("localhost:8080", address)
-                                .replace("localhost:8081", securedAddress);
+            for (ConsoleStep step : Manual.HTTP.steps()) {
+                String command = step.command().replace("localhost:8080", address);
                 String output = step.output().replace("localhost:8080", address);
                 if (command.startsWith("wscat")) {
                     converse(command, output);
@@ -57,12 +52,13 @@ class HttpPageTest {
                     follow(command, output, address);
                 } else {
                     String printed = Program.shell(line(command)).output();
-                    assertThat(printed.strip().replace("\r", ""))
+                    softly.assertThat(printed.strip().replace("\r", ""))
                             .as(step.command())
                             .matches(ConsoleStep.pattern(output));
                 }
                 run++;
             }
+            softly.assertAll();
             assertThat(run).isGreaterThan(25);
         }
     }
@@ -90,7 +86,7 @@ class HttpPageTest {
     private void follow(String command, String lines, String address) throws IOException {
         Path log = directory.resolve("app.log");
         Files.writeString(log, "started\nready\n");
-        String ends = "curl -s " + address + "/topics/t1/partitions/0/offsets";
+        String ends = "curl -s " + address + "/topics/events/partitions/0/offsets";
         String before = Program.shell(ends).output();
         try (Terminal terminal = Terminal.run("cd " + directory + "; " + command)) {
             await().atMost(WAIT).until(() -> !Program.shell(ends).output().equals(before));

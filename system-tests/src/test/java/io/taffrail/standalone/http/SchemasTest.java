@@ -7,6 +7,7 @@ import io.taffrail.standalone.NodePackages;
 import io.taffrail.standalone.Program;
 import io.taffrail.standalone.Standalone;
 import io.taffrail.standalone.TaffrailCommand;
+import io.taffrail.standalone.manual.Manual;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -27,8 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The page on schemas as it is typed, and a serializer that others have written. */
 @Tag("system")
 class SchemasTest {
-
-    private static final Path PAGE = Path.of("..", "docs", "SCHEMAS.md");
 
     /** Schemas of the serializer's script, in the order of its topics. */
     private static final List<String> SCHEMAS =
@@ -60,13 +60,15 @@ class SchemasTest {
 
     @Test
     void everyCommandPrintsWhatThePageSays() throws Exception {
-        List<ConsoleStep> steps = ConsoleStep.of(Files.readString(PAGE));
+        List<ConsoleStep> steps = Manual.SCHEMAS.steps();
+        var softly = new SoftAssertions();
         assertThat(steps).hasSizeGreaterThan(12);
         for (ConsoleStep step : steps) {
-            assertThat(run(step.command()).strip())
+            softly.assertThat(run(step.command()).strip())
                     .as(step.command())
                     .matches(ConsoleStep.pattern(step.output()));
         }
+        softly.assertAll();
     }
 
     private static String run(String command) throws Exception {

@@ -234,7 +234,7 @@ class ScrapesTest {
 
     @Test
     void thePageNamesWhatIsExportedAndNothingElse() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "METRICS.md"));
+        String page = Files.readString(Path.of("..", "docs", "reference", "metrics.md"));
         Set<String> named =
                 ROW.matcher(page).results().map(row -> row.group(1)).collect(Collectors.toSet());
         await().atMost(PATIENCE)

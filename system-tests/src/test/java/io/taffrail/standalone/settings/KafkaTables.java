@@ -27,7 +27,7 @@ final class KafkaTables {
     private static final String NOTHING =
             "Accepted for compatibility with Kafka; it has no effect, because ";
 
-    private static final String AT_START = " Read at the start only.";
+    private static final String AT_START = " Requires a restart.";
 
     private static final long SECOND_MS = 1_000;
     private static final long DAY_MS = 86_400_000;
@@ -38,7 +38,7 @@ final class KafkaTables {
     static String topics() {
         var rows = new StringBuilder();
         rows.append(
-                "| setting | of one topic | default | values | effect |\n|---|---|---|---|---|\n");
+                "| Broker setting | Topic setting | Default | Values | Description |\n|---|---|---|---|---|\n");
         for (ConfigKey key : TopicConfigs.all().keys()) {
             if (!(key.bound() instanceof ConfigBound.Only)) {
                 rows.append(
@@ -89,7 +89,7 @@ final class KafkaTables {
     }
 
     private static String table(Collection<ConfigKey> keys) {
-        return "| setting | default | values | effect |\n|---|---|---|---|\n"
+        return "| Setting | Default | Values | Description |\n|---|---|---|---|\n"
                 + keys.stream()
                         .map(key ->
                                 "| `%s` | %s | %s | %s%s |\n"
@@ -113,7 +113,7 @@ final class KafkaTables {
                         .add(key.name());
             }
         }
-        return reasons("why", names);
+        return reasons("Reason", names);
     }
 
     /** What Taffrail does not have, or sets otherwise. */
@@ -128,11 +128,11 @@ final class KafkaTables {
                                         .map(name -> name.endsWith(".") ? name + "*" : name)
                                         .toList()));
         names.values().removeIf(List::isEmpty);
-        return reasons("instead", names);
+        return reasons("Reason or alternative", names);
     }
 
     private static String reasons(String title, Map<String, List<String>> names) {
-        return "| settings | %s |\n|---|---|\n".formatted(title)
+        return "| Settings | %s |\n|---|---|\n".formatted(title)
                 + names.entrySet().stream()
                         .map(each ->
                                 "| `%s` | %s |\n"
@@ -177,10 +177,10 @@ final class KafkaTables {
     private static String values(ConfigKey key) {
         return switch (key.bound()) {
             case ConfigBound.Any _ -> key.type() == ConfigType.BOOLEAN ? "true, false" : "any";
-            case ConfigBound.Replicas _ -> "pairs, `*`";
+            case ConfigBound.Replicas _ -> "`partition:broker` pairs, `*`";
             case ConfigBound.Range range ->
                     range.max() == Double.MAX_VALUE
-                            ? "from " + plain(range.min())
+                            ? "at least " + plain(range.min())
                             : plain(range.min()) + " to " + plain(range.max());
             case ConfigBound.OneOf words -> String.join(", ", words.allowed());
             case ConfigBound.AnyOf words -> String.join(", ", words.allowed());

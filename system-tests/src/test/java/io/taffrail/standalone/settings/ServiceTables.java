@@ -30,7 +30,8 @@ final class ServiceTables {
         String name = properties.getName().replace('.', '/') + ".java";
         String source = Files.readString(Path.of("..", module, "src/main/java", name));
         String prefix = properties.getAnnotation(ConfigurationProperties.class).value();
-        return "| setting | default | effect |\n|---|---|---|\n" + rows(properties, source, prefix);
+        return "| Setting | Default | Description |\n|---|---|---|\n"
+                + rows(properties, source, prefix);
     }
 
     private static String rows(Class<?> properties, String source, String prefix) {
