@@ -1,4 +1,4 @@
-# The cluster of docker-compose.yml with encryption, authentication and authorization (docs/SECURITY.md):
+# The cluster of docker-compose.yml with encryption, authentication and authorization (docs/guides/security.md):
 #
 #   docker compose -f docker-compose.yml -f docker-compose.secured.yml up -d
 #   docker compose cp gateway-1:/secured/clients .        the first user's client.properties, and ca.pem to trust
@@ -55,7 +55,7 @@ services:
   gateway-1: {<<: *secured, environment: *security}
   gateway-2: {<<: *secured, environment: *security}
 
-  # Authenticates as the first user. In production, create a dedicated user (docs/DEPLOY.md).
+  # Authenticates as the first user. In production, create a dedicated user (docs/guides/kafka-connect.md).
   connect: {<<: *secured, environment: {TAFFRAIL_CONFIG: /secured/clients/client.properties}}
 
   # Scrapes metrics as the first user. In production, create a user with only DESCRIBE permission on the cluster.

@@ -1,4 +1,4 @@
-# Taffrail on one machine: three controllers, three brokers, two gateways. See docs/DEPLOY.md.
+# Taffrail on one machine: three controllers, three brokers, two gateways. See docs/guides/docker.md.
 #
 #   ./taffrail build && docker compose build
 #   docker compose up -d

@@ -18,7 +18,7 @@
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-runtime</artifactId><version>${kafka.version}</version></dependency>
     <!-- FileStreamSource and FileStreamSink. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-file</artifactId><version>${kafka.version}</version></dependency>
-    <!-- MirrorMaker 2, which copies topics between clusters (docs/MIGRATE.md). -->
+    <!-- MirrorMaker 2, which copies topics between clusters (docs/guides/migrate-from-kafka.md). -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-mirror</artifactId><version>${kafka.version}</version></dependency>
     <!-- Passwords for the REST API. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-basic-auth-extension</artifactId><version>${kafka.version}</version></dependency>

@@ -105,7 +105,7 @@ Runs a $1 in the foreground until it is stopped.
   --config FILE      a properties file with Kafka's server.properties settings or Taffrail's
   --NAME=VALUE       a Taffrail setting, such as --server.port=8090
 
-See docs/SETTINGS.md for all settings. \`taffrail up\` runs all services in one process and needs no configuration.
+See docs/reference/settings.md for all settings. \`taffrail up\` runs all services in one process and needs no configuration.
 TEXT
 }
 

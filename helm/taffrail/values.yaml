@@ -85,7 +85,7 @@ connect:
   plugins: {}
   # Names of secrets that connector settings can refer to as ${directory:/etc/connect/secrets/NAME:KEY}.
   secrets: []
-  # With security.enabled: a secret with the keys username and password, with which the workers authenticate (docs/DEPLOY.md lists the required permissions).
+  # With security.enabled: a secret with the keys username and password, with which the workers authenticate (docs/guides/kafka-connect.md lists the required permissions).
   userSecretName: ""
   nodeSelector: {}
   tolerations: []
@@ -134,7 +134,7 @@ tls:
     # DNS names in addition to the service's.
     dnsNames: []
 
-# Encryption, authentication and authorization on all listeners (docs/SECURITY.md). Requires tls.enabled. Gateways become a StatefulSet, because the certificate lists their names.
+# Encryption, authentication and authorization on all listeners (docs/guides/security.md). Requires tls.enabled. Gateways become a StatefulSet, because the certificate lists their names.
 security:
   enabled: false
   # A secret with the files node.secret and first-users, which `taffrail secure` writes to the security directory.

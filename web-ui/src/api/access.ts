@@ -1,4 +1,4 @@
-// Users and what they may do, through the public API (docs/HTTP.md).
+// Users and what they may do, through the public API (docs/guides/authorization.md).
 import type { Operation } from "../session/session";
 import { type Change, within } from "./admin";
 import { getJson } from "./http";

@@ -1,4 +1,4 @@
-// The dashboard makes all changes through the public API (docs/HTTP.md).
+// The dashboard makes all changes through the public API (docs/reference/admin-api.md).
 import { getJson, send } from "./http";
 import type { OpenTransaction } from "./types";
 

@@ -1,4 +1,4 @@
-// Connectors of Kafka Connect, as the gateway passes them on (docs/HTTP.md, The dashboard's API).
+// Connectors of Kafka Connect, as the gateway passes them on (docs/reference/dashboard-api.md).
 import type { Change } from "./admin";
 import { getJson } from "./http";
 import type { Maybe } from "./types";

@@ -1,6 +1,6 @@
 import type { Change } from "./admin";
 
-/** What moving a leader cost, in milliseconds (docs/HTTP.md, The dashboard's API). */
+/** What moving a leader cost, in milliseconds (docs/reference/dashboard-api.md). */
 export interface DrillReport {
   fromBroker: number;
   toBroker: number;

@@ -22,7 +22,7 @@ export interface Standing {
   followers: Record<string, Maybe<string>>;
 }
 
-/** All that is known of a record's way by now (docs/HTTP.md, The dashboard's API). */
+/** All that is known of a record's way by now (docs/reference/dashboard-api.md). */
 export interface Journey {
   state: JourneyState;
   topic: string;

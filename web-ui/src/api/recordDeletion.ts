@@ -14,7 +14,7 @@ export interface DeletedRecords {
   records_count: number;
 }
 
-/** @param before the first record that stays, in the public API's words (docs/HTTP.md) */
+/** @param before the first record that stays, in the public API's words (docs/reference/admin-api.md) */
 export const deleteRecords = (clusterId: string, topic: string, before: string, partition: number | null = null): Change => ({
   method: "POST",
   path: within(clusterId, "topics", topic, "records:delete"),

@@ -1,7 +1,7 @@
 import { type Datum, datum, elementsOf, type JsonText, membersOf } from "../json/source";
 import { getText } from "./http";
 
-/** A record as the public API's doors give it (docs/HTTP.md, Read). What users stored is kept as it came. */
+/** A record as the public API's doors give it (docs/guides/consume-http.md). What users stored is kept as it came. */
 export interface StoredRecord {
   topic: string;
   partition: number;

@@ -10,7 +10,7 @@ export interface SqlColumn {
   numeric: boolean;
 }
 
-/** The answer to a statement (docs/HTTP.md, The dashboard's API). */
+/** The answer to a statement (docs/reference/dashboard-api.md). */
 export interface SqlAnswer {
   columns: SqlColumn[];
   rows: Cell[][];

@@ -1,4 +1,4 @@
-// The latest records of a compacted topic, by key (docs/HTTP.md, Tables).
+// The latest records of a compacted topic, by key (docs/guides/tables.md).
 import type { Change } from "./admin";
 import { getText } from "./http";
 import { BYTES, parseWithRecords, type RecordPage, type StoredRecord } from "./records";

@@ -1,4 +1,4 @@
-// Topics without their records, as files that can be kept and sent back (docs/HTTP.md, Administration).
+// Topics without their records, as files that can be kept and sent back (docs/reference/admin-api.md).
 import { type Change, within } from "./admin";
 import { getJson } from "./http";
 

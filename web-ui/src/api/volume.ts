@@ -1,6 +1,6 @@
 import { getJson } from "./http";
 
-/** How many records a topic got in each stretch of time (docs/HTTP.md, The dashboard's API). */
+/** How many records a topic got in each stretch of time (docs/reference/dashboard-api.md). */
 export interface Volume {
   fromMs: number;
   bucketMs: number;

@@ -15,7 +15,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has {{ $value }} stray logs"
-          description: "They use disk space, and clients cannot read their records. Run taffrail stray list, then adopt or remove them (docs/RECOVERY.md)."
+          description: "They use disk space, and clients cannot read their records. Run taffrail stray list, then adopt or remove them (docs/guides/recovery.md)."
 
       - alert: TaffrailDiskAlmostFull
         expr: taffrail_disk_free_bytes / taffrail_disk_total_bytes < 0.1

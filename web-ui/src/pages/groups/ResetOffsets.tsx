@@ -21,7 +21,7 @@ const TARGETS: { value: Target; name: string; hint: string; example: string }[] 
   { value: "group", name: "Offsets of another group", hint: "Group", example: "billing" },
 ];
 
-/** The public API's word for a target (docs/HTTP.md); null while it is not whole. */
+/** The public API's word for a target (docs/reference/admin-api.md); null while it is not whole. */
 export function resetWord(target: Target, detail: string): string | null {
   const text = detail.trim();
   switch (target) {

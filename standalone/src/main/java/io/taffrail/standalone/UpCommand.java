@@ -43,7 +43,7 @@ record UpCommand(List<Given> settings, @Nullable Path file) {
               --set NAME=VALUE   set one setting, such as num.partitions=6
               --help             show this help
 
-            docs/SETTINGS.md lists all settings.
+            docs/reference/settings.md lists all settings.
             """;
 
     /**

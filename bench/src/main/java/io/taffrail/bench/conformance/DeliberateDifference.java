@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The differences that docs/MIGRATE.md lists. The rest of a sequence is still compared, except
- * after {@link #FENCED_END}.
+ * The differences that docs/reference/kafka-compatibility.md lists. The rest of a sequence is still
+ * compared, except after {@link #FENCED_END}.
  */
 enum DeliberateDifference {
     COMMIT_AFTER_ABORT("EndTxn v5 commit .*", "TRANSACTION_ABORTABLE", "INVALID_TXN_STATE"),

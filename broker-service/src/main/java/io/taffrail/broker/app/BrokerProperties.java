@@ -8,7 +8,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The properties of a broker, under {@code taffrail.broker}. docs/SETTINGS.md shows these comments.
+ * The properties of a broker, under {@code taffrail.broker}. docs/reference/settings.md shows these
+ * comments.
  *
  * @param nodeId the broker id, 0 to 999; unique for each broker
  * @param host the address to listen on; on loopback, other machines cannot connect
@@ -27,7 +28,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param maintenanceMs how often deferred syncs and checkpoints run, in milliseconds
  * @param acceptLoss tokens from start-up errors about a missing disk, an older copy or older
  *     metadata. Each token overrides that one error and accepts the data loss that it describes
- *     (RECOVERY.md)
+ *     (docs/guides/recovery.md)
  * @param kafka Kafka broker settings, such as {@code num.partitions}
  */
 @ConfigurationProperties("taffrail.broker")

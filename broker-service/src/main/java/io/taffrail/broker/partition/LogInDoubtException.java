@@ -13,6 +13,6 @@ final class LogInDoubtException extends IOException {
         super(
                 "this replica of "
                         + id
-                        + " may be missing records and is waiting for a leader election (docs/RECOVERY.md)");
+                        + " may be missing records and is waiting for a leader election (docs/guides/recovery.md)");
     }
 }

@@ -115,7 +115,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
         } else if (doubt != null && doubt.condition() != Condition.UNSYNCED) {
             LOG.warn(
                     "{} may be missing records (it ends at offset {}) and is unavailable until a complete"
-                            + " replica becomes the leader: see docs/RECOVERY.md",
+                            + " replica becomes the leader: see docs/guides/recovery.md",
                     id,
                     log.endOffset());
         }

@@ -269,7 +269,7 @@ public final class StartCheck {
 
     private static IOException rejection(String token, String problem, String loss) {
         return new IOException(
-                "%s To %s, start once with taffrail.broker.accept-loss=%s (docs/RECOVERY.md)."
+                "%s To %s, start once with taffrail.broker.accept-loss=%s (docs/guides/recovery.md)."
                         .formatted(problem, loss, token));
     }
 }

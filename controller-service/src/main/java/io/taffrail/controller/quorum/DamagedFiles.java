@@ -31,7 +31,7 @@ record DamagedFiles(String what) {
             throw new IOException(
                     what
                             + ", and there is no other controller to copy it from: restore the newest copy of the"
-                            + " directory (docs/RECOVERY.md)",
+                            + " directory (docs/guides/recover-controllers.md)",
                     failure);
         }
         if (failure instanceof IOException io) {

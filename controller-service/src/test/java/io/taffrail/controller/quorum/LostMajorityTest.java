@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
-/** The steps of "Lost controller majority" in docs/RECOVERY.md. */
+/** The steps of "Lost controller majority" in docs/guides/recover-controllers.md. */
 class LostMajorityTest {
 
     @TempDir Path directory;

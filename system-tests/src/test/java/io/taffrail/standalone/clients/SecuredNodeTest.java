@@ -49,7 +49,7 @@ class SecuredNodeTest {
     private static final String SIGN =
             "cd %1$s && openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=node -addext subjectAltName=DNS:localhost,IP:127.0.0.1 -keyout %2$s.key -out %2$s.crt && cat %2$s.key %2$s.crt > %2$s.pem";
 
-    /** So soon, says docs/SECURITY.md, a connection ends whose password was changed. */
+    /** So soon, says docs/guides/security.md, a connection ends whose password was changed. */
     private static final Duration END_OF_OLD_PASSWORD = Duration.ofSeconds(2);
 
     /** What a busy machine may add to that. */

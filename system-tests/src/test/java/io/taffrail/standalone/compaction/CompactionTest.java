@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * same offset, timestamp, key, value and headers. What Kafka left was recorded.
  *
  * <p>To record it again and compare with it, name a script that starts a stock Kafka
- * (docs/BENCHMARKS.md says what it must do):
+ * (docs/reference/benchmarks.md says what it must do):
  *
  * <pre>
  * mvn -o -Pquick -pl standalone -am test -Dexcluded.test.groups=swarm \

@@ -36,7 +36,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The steps of docs/RECOVERY.md on a single node, with real processes and Kafka's client. */
+/**
+ * The steps of docs/guides/recovery.md on a single node, with real processes and Kafka's client.
+ */
 @Tag("system")
 @Tag("swarm")
 @Timeout(600)
@@ -212,7 +214,7 @@ class RecoveryPageTest {
         awaitHealth(
                 "orders-0: no replica has all committed records",
                 "unclean election",
-                "docs/RECOVERY.md");
+                "docs/guides/recovery.md");
     }
 
     private void awaitHealth(String... parts) {

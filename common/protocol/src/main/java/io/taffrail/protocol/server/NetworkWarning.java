@@ -39,7 +39,7 @@ public final class NetworkWarning {
                 ? null
                 : ("listener %s at %s:%d is OPEN TO THE NETWORK WITHOUT AUTHENTICATION: any client that reaches"
                                 + " it can %s. Bind it to 127.0.0.1, restrict access with a firewall or a network policy, or"
-                                + " require authentication (docs/SECURITY.md)")
+                                + " require authentication (docs/guides/security.md)")
                         .formatted(listener, host, port, allows);
     }
 }

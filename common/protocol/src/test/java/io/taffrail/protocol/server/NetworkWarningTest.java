@@ -30,6 +30,6 @@ class NetworkWarningTest {
                         "listener KAFKA at 0.0.0.0:9092 is OPEN TO THE NETWORK WITHOUT AUTHENTICATION: any client"
                                 + " that reaches it can read, change and delete every record and every setting of the cluster."
                                 + " Bind it to 127.0.0.1, restrict access with a firewall or a network policy, or require"
-                                + " authentication (docs/SECURITY.md)");
+                                + " authentication (docs/guides/security.md)");
     }
 }

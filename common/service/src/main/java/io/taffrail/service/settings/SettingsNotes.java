@@ -52,7 +52,7 @@ final class SettingsNotes {
         return unneeded.isEmpty()
                 ? List.of()
                 : List.of(
-                        "%s %s not needed by Taffrail and ignored (docs/SETTINGS.md)"
+                        "%s %s not needed by Taffrail and ignored (docs/reference/settings.md)"
                                 .formatted(named(unneeded), unneeded.size() == 1 ? "is" : "are"));
     }
 

@@ -89,7 +89,7 @@ final class UnknownProperties {
                         source.getOrigin(name),
                         name,
                         meant == null
-                                ? "see docs/SETTINGS.md for all settings"
+                                ? "see docs/reference/settings.md for all settings"
                                 : "did you mean " + meant + "?");
     }
 }

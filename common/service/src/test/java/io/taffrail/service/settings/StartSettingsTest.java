@@ -82,7 +82,8 @@ class StartSettingsTest {
         assertThat(settings.remarks())
                 .singleElement()
                 .asString()
-                .contains("lines 9, 10, 11, 12", "num.network.threads", "docs/SETTINGS.md");
+                .contains(
+                        "lines 9, 10, 11, 12", "num.network.threads", "docs/reference/settings.md");
     }
 
     @Test

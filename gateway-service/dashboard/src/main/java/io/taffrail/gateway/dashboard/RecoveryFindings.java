@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Finds what docs/RECOVERY.md covers: partitions without a complete replica, and stray logs. Pure.
+ * Finds what docs/guides/recovery.md covers: partitions without a complete replica, and stray logs.
+ * Pure.
  */
 final class RecoveryFindings {
 
@@ -95,13 +96,13 @@ final class RecoveryFindings {
         return Finding.of(
                 Harm.PARTITIONS_OFFLINE,
                 key,
-                partitions.inWords() + ": " + why + " (docs/RECOVERY.md)",
+                partitions.inWords() + ": " + why + " (docs/guides/recovery.md)",
                 partitions.partitions() == 1
                         ? "Partition " + partitions.inWords() + " is offline"
                         : "Partitions " + partitions.inWords() + " are offline",
                 null,
                 "Reads and writes fail: " + why + ".",
-                advice + " See docs/RECOVERY.md.",
+                advice + " See docs/guides/recovery.md.",
                 partitions.isOfOneTopic()
                         ? Page.of("topic", partitions.firstTopic())
                         : Page.of("topics"));
@@ -123,7 +124,7 @@ final class RecoveryFindings {
                                 "Broker " + has,
                                 null,
                                 "Stray logs use disk space, and clients cannot read their records.",
-                                "Run \"taffrail stray list\", then adopt or remove them. See docs/RECOVERY.md.",
+                                "Run \"taffrail stray list\", then adopt or remove them. See docs/guides/recovery.md.",
                                 Page.of("broker", broker)));
             }
         });

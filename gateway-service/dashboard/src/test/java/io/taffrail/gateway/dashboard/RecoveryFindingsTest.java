@@ -25,7 +25,7 @@ class RecoveryFindingsTest {
                 .extracting(Finding::brief)
                 .isEqualTo(
                         "orders-0: a replica is incomplete, and the election is waiting for a report from broker 3"
-                                + " (docs/RECOVERY.md)");
+                                + " (docs/guides/recovery.md)");
     }
 
     @Test

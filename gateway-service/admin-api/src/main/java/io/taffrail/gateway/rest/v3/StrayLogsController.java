@@ -41,7 +41,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Lists, adopts and removes the logs that brokers have set aside (docs/RECOVERY.md). */
+/** Lists, adopts and removes the logs that brokers have set aside (docs/guides/recovery.md). */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}", produces = "application/json")
 @Tag(name = "clusters and brokers (v3)")
