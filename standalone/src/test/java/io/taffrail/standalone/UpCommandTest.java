@@ -54,9 +54,9 @@ class UpCommandTest {
             value = {
                 "--http-port=70000|--http-port 70000: '70000' is not a port: use 0 to 65535",
                 "--advertise=example.org:x|--advertise example.org:x: 'x' is not a port: use 0 to 65535",
-                "unknown option --colour=red|--colour for up",
+                "--colour=red|unknown option --colour for up",
                 "--data|--data requires a value",
-                "--set=nothing|--set nothing: write NAME=VALUE"
+                "--set=nothing|--set nothing: use NAME=VALUE"
             })
     void whatIsWrongIsNamed(String word, String message) {
         assertThatThrownBy(() -> UpCommand.parse(word)).hasMessage(message);

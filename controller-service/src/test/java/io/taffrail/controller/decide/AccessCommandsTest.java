@@ -57,7 +57,7 @@ class AccessCommandsTest {
                 given.when(new AddAcls(List.of(acl("orders", "*"), acl("orders", "shop.local"))));
 
         assertThat(message(reply))
-                .startsWith("'shop.local' is not an IP address")
+                .startsWith("ACL host 'shop.local' is not an IP address")
                 .contains("10.0.0.0/8");
         assertThat(given.image.access().acls()).isEmpty();
     }

@@ -28,7 +28,7 @@ class ClusterSizeTest {
                 .hasValueSatisfying(refused -> {
                     assertThat(refused.rejected().reason()).isEqualTo(Rejection.POLICY_VIOLATION);
                     assertThat(refused.rejected().message())
-                            .contains("has 8 partitions", "3 more", "the 10", "TAFFRAIL_HEAP");
+                            .contains("has 8 partitions", "3 more", "limit of 10", "TAFFRAIL_HEAP");
                 });
     }
 

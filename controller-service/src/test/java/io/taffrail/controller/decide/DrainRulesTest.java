@@ -142,7 +142,7 @@ class DrainRulesTest {
         Refused refused = (Refused) drain(1);
         assertThat(refused.rejected().reason()).isEqualTo(Rejection.UNSUPPORTED_VERSION);
         assertThat(refused.rejected().message())
-                .contains("needs taffrail.rules 2")
+                .contains("requires taffrail.rules level 2")
                 .contains("the cluster is at level 1");
         assertThat(DrainRules.draining(given.image)).isEmpty();
 

@@ -140,7 +140,7 @@ class CommandPageTest {
         Files.writeString(
                 file, Files.readString(file).replace("\"partitions\": 2", "\"partitions\": 1"));
         assertThat(run("topic", "import", file.toString()))
-                .contains("line 5: topic moved has 2 partitions, and 1 is fewer");
+                .contains("line 5: Topic moved has 2 partitions and cannot be reduced to 1");
     }
 
     @Test

@@ -65,7 +65,7 @@ class LauncherTest {
         up("second.log", "--config", file.toString());
         assertThat(Files.readString(directory.resolve("second.log")))
                 .doesNotContain("unclean")
-                .contains("server.properties, line 5: num.partitons is not a setting")
+                .contains("server.properties, line 5: num.partitons is not a known")
                 .contains("line 6: taffrail.gateway.socket-max", "taffrail.gateway.sockets-max?")
                 .containsOnlyOnce("taffrail is up");
         assertThat(brokerSetting(http, "log.retention.hours"))
