@@ -31,9 +31,9 @@ class VersionTest {
                     deploy/connect/pom.xml   | <version>([^<]+)</version>
                     web-ui/package.json      | "version": "(.+)"
                     web-ui/package-lock.json | "version": "(.+)"
-                    docs/guides/install.md           | taffrail_(.+)_all.deb
-                    docs/guides/install.md           | tar xf taffrail-(.+).tar.gz
-                    docs/guides/testing.md          | <groupId>io.taffrail</groupId>\\s*<artifactId>[^<]+</artifactId>\\s*<version>([^<]+)</version>
+                    docs/guides/install.md   | taffrail_(.+)_amd64.deb
+                    docs/guides/install.md   | tar xf taffrail-(.+)-linux-
+                    docs/guides/testing.md   | <groupId>io.taffrail</groupId>\\s*<artifactId>[^<]+</artifactId>\\s*<version>([^<]+)</version>
                     """)
     void theVersionIsThatOfTheParentPom(String file, String pattern) throws IOException {
         assertThat(find(file, pattern)).as("%s: %s", file, pattern).isEqualTo(version());
