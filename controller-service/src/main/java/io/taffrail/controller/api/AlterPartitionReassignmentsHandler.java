@@ -9,6 +9,7 @@ import io.taffrail.controller.command.ControllerCommand.Reassignment;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
+import io.taffrail.protocol.wire.ValidateOnly;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,10 +51,11 @@ final class AlterPartitionReassignmentsHandler implements ApiHandler {
                                                                 partition.partitionIndex()),
                                                         partition.replicas())))
                         .toList();
-        proposer.propose(
+        proposer.ask(
                         new ReassignPartitions(mayResize, wishes),
                         Proposer.principal(exchange),
-                        request.timeoutMs())
+                        request.timeoutMs(),
+                        ValidateOnly.isIn(request))
                 .thenAccept(reply ->
                         exchange.respond(
                                 response(reply).setAllowReplicationFactorChange(mayResize)));

@@ -11,6 +11,7 @@ import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
+import io.taffrail.protocol.wire.ValidateOnly;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -64,7 +65,7 @@ final class DeleteTopicsHandler implements ApiHandler {
         var asked = new ArrayList<Asked>();
         Set<UUID> deleted = new HashSet<>();
         for (DeleteTopicState topic : topics(request, exchange.version())) {
-            asked.add(delete(image, topic, deleted, request.timeoutMs(), asking));
+            asked.add(delete(image, topic, deleted, request, asking));
         }
         Proposer.whenAll(
                 asked.stream().map(Asked::reply).toList(),
@@ -83,7 +84,7 @@ final class DeleteTopicsHandler implements ApiHandler {
             MetadataImage image,
             DeleteTopicState state,
             Set<UUID> deleted,
-            long timeoutMs,
+            DeleteTopicsRequestData request,
             Mutations.OfRequest asking) {
         boolean hasId = !state.topicId().equals(Uuid.ZERO_UUID);
         UUID askedId = hasId ? Ids.kernel(state.topicId()) : null;
@@ -120,7 +121,12 @@ final class DeleteTopicsHandler implements ApiHandler {
             return refused(
                     target, Rejection.INVALID_REQUEST, topic.name() + " is listed more than once");
         }
-        return new Asked(target, asking.ask(new DeleteTopic(topic.id()), timeoutMs, false));
+        return new Asked(
+                target,
+                asking.ask(
+                        new DeleteTopic(topic.id()),
+                        request.timeoutMs(),
+                        ValidateOnly.isIn(request)));
     }
 
     private static Asked refused(Target target, Rejection reason, String message) {

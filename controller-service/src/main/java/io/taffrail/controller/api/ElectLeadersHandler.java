@@ -9,6 +9,7 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
+import io.taffrail.protocol.wire.ValidateOnly;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,10 +56,11 @@ final class ElectLeadersHandler implements ApiHandler {
                             exchange.version()));
             return;
         }
-        proposer.propose(
+        proposer.ask(
                         new ElectLeaders(request.electionType() == UNCLEAN, partitions),
                         Proposer.principal(exchange),
-                        request.timeoutMs())
+                        request.timeoutMs(),
+                        ValidateOnly.isIn(request))
                 .thenAccept(
                         reply -> exchange.respond(response(reply, partitions, exchange.version())));
     }

@@ -24,6 +24,7 @@ import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.security.SaslSession.Done;
 import io.taffrail.simulation.cluster.SimClock;
 import io.taffrail.simulation.cluster.SimLink;
@@ -189,7 +190,7 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> deleteTopic(String topic) {
+    public CompletableFuture<Answer<Done>> deleteTopic(TopicImage topic, boolean validateOnly) {
         throw unexpected();
     }
 

@@ -50,6 +50,9 @@ public record RulesLevels(short min, short max) {
     /** Resume tokens name the ids of their topics, which older gateways cannot read. */
     public static final short CURSOR_TOPIC_IDS = 6;
 
+    /** From this level on, controllers can validate deletions, reassignments and elections. */
+    public static final short VALIDATE_ONLY = 6;
+
     public boolean include(short level) {
         return level >= min && level <= max;
     }

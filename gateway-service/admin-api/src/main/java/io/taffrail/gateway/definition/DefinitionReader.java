@@ -128,7 +128,12 @@ public final class DefinitionReader {
         if (!isCount) {
             throw refused("The field %s must be a positive integer.".formatted(member));
         }
-        return Integer.valueOf(json.getString());
+        int count = Integer.parseInt(json.getString());
+        if (member.equals(REPLICAS) && count > Short.MAX_VALUE) {
+            throw refused(
+                    "The field replicas is %d. The limit is %d.".formatted(count, Short.MAX_VALUE));
+        }
+        return count;
     }
 
     private @Nullable Map<String, String> settings(Map<String, Integer> lines) {

@@ -10,6 +10,7 @@ import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.metadata.TopicNames;
+import io.taffrail.plan.Plan;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,6 +47,25 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
         var planning = new Planning(image, configs);
         wanted.forEach(planning::add);
         return new ImportPlan(planning.changes, planning.unchangedCount, planning.objections);
+    }
+
+    /**
+     * @param image the one that this plan was made from
+     */
+    public Plan targets(MetadataImage image) {
+        List<Map<String, @Nullable Object>> targets = new ArrayList<>();
+        for (TopicChange change : changes) {
+            TopicImage topic = image.topic(change.wanted().name());
+            targets.add(
+                    Plan.target(
+                            "topic_name",
+                            change.wanted().name(),
+                            "topic_id",
+                            topic == null ? null : topic.id(),
+                            "changes",
+                            change.differences()));
+        }
+        return new Plan("import_topics", targets);
     }
 
     /** One pass over a file. */

@@ -1,6 +1,7 @@
 package io.taffrail.gateway.app;
 
 import io.micrometer.observation.ObservationRegistry;
+import io.taffrail.gateway.app.routes.DestructiveRoutes;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.consume.OpenStreams;
 import io.taffrail.gateway.consume.PullConsumers;
@@ -19,6 +20,7 @@ import io.taffrail.protocol.server.NetworkWarning;
 import io.taffrail.service.HttpTlsConfiguration;
 import io.taffrail.service.ScrapeConfiguration;
 import org.apache.coyote.http11.AbstractHttp11Protocol;
+import org.springdoc.core.customizers.OpenApiCustomizer;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
@@ -175,6 +177,20 @@ public class GatewayWebConfiguration {
         var registration = new FilterRegistrationBean<>(new UnsupportedHeaders());
         registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 5);
         return registration;
+    }
+
+    /** After authentication, for all paths. */
+    @Bean
+    FilterRegistrationBean<DestructiveRoutes> destructiveRoutes() {
+        var registration = new FilterRegistrationBean<>(new DestructiveRoutes());
+        registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 6);
+        return registration;
+    }
+
+    /** Declared here, so that it runs after the imported customizers have added their routes. */
+    @Bean
+    OpenApiCustomizer planParameters() {
+        return DestructiveRoutes::describe;
     }
 
     /** Paths are the same with a slash at their end, as under {@code /topics}. */

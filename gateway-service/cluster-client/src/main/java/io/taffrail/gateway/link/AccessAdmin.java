@@ -51,7 +51,12 @@ public interface AccessAdmin {
      * @param values under Kafka's names, such as {@code producer_byte_rate}; null takes one away
      */
     CompletableFuture<Answer<Done>> setQuotas(
-            QuotaEntity entity, Map<String, @Nullable Double> values);
+            QuotaEntity entity, Map<String, @Nullable Double> values, boolean validateOnly);
+
+    default CompletableFuture<Answer<Done>> setQuotas(
+            QuotaEntity entity, Map<String, @Nullable Double> values) {
+        return setQuotas(entity, values, false);
+    }
 
     /** The API keys of a user, or of all; without their secrets, which no one has. */
     CompletableFuture<Answer<List<ApiKey>>> keys(@Nullable String user);

@@ -1,6 +1,7 @@
 package io.taffrail.gateway.link;
 
 import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.TopicImage;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -11,7 +12,8 @@ public interface ClusterAdmin {
 
     CompletableFuture<Answer<Done>> createTopic(NewTopic topic, boolean validateOnly);
 
-    CompletableFuture<Answer<Done>> deleteTopic(String topic);
+    /** Deletes the topic by its id, and so never a later topic with the same name. */
+    CompletableFuture<Answer<Done>> deleteTopic(TopicImage topic, boolean validateOnly);
 
     /** Raises the number of partitions to {@code totalCount}. */
     default CompletableFuture<Answer<Done>> createPartitions(String topic, int totalCount) {

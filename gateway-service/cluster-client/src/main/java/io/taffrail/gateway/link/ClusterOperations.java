@@ -17,7 +17,12 @@ public interface ClusterOperations {
      *
      * @param mayResize whether a partition may get more or fewer replicas than it has
      */
-    CompletableFuture<Answer<List<Outcome>>> reassign(List<Move> moves, boolean mayResize);
+    CompletableFuture<Answer<List<Outcome>>> reassign(
+            List<Move> moves, boolean mayResize, boolean validateOnly);
+
+    default CompletableFuture<Answer<List<Outcome>>> reassign(List<Move> moves, boolean mayResize) {
+        return reassign(moves, mayResize, false);
+    }
 
     /**
      * Elects leaders, for each partition by itself.
@@ -27,7 +32,12 @@ public interface ClusterOperations {
      * @param partitions which ones; null for all, of which only those are answered that needed one
      */
     CompletableFuture<Answer<List<Outcome>>> electLeaders(
-            boolean unclean, @Nullable List<TopicPartition> partitions);
+            boolean unclean, @Nullable List<TopicPartition> partitions, boolean validateOnly);
+
+    default CompletableFuture<Answer<List<Outcome>>> electLeaders(
+            boolean unclean, @Nullable List<TopicPartition> partitions) {
+        return electLeaders(unclean, partitions, false);
+    }
 
     /** Forgets a node that will not come back. */
     CompletableFuture<Answer<Done>> unregister(int nodeId);

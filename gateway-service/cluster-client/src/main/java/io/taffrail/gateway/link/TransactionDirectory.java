@@ -25,10 +25,11 @@ public interface TransactionDirectory {
     CompletableFuture<Map<String, Answer<Description>>> describe(Collection<String> ids);
 
     /**
-     * Aborts the open transaction of that id and refuses its producer from then on. Refused with
-     * CONCURRENT_TRANSACTIONS until its end is written everywhere: ask again.
+     * Aborts that transaction and fences its producer. Fails with INVALID_TXN_STATE if it has been
+     * committed or replaced, and with CONCURRENT_TRANSACTIONS, which is retriable, until its
+     * markers are written.
      */
-    CompletableFuture<Answer<Done>> abort(String id);
+    CompletableFuture<Answer<Done>> abort(Description transaction);
 
     /** What is open in each partition, as its leader has it. */
     CompletableFuture<Map<TopicPartition, Answer<List<Open>>>> openIn(

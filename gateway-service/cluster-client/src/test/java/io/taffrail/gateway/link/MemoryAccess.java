@@ -95,7 +95,10 @@ public final class MemoryAccess implements AccessAdmin {
 
     @Override
     public CompletableFuture<Answer<Done>> setQuotas(
-            QuotaEntity entity, Map<String, @Nullable Double> values) {
+            QuotaEntity entity, Map<String, @Nullable Double> values, boolean validateOnly) {
+        if (validateOnly) {
+            return CompletableFuture.completedFuture(Answer.of(Done.DONE));
+        }
         values.forEach((key, value) -> cluster.apply(new QuotaChanged(entity, key, value)));
         return given(Done.DONE);
     }

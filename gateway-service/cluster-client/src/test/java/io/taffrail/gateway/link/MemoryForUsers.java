@@ -12,6 +12,8 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Position;
 import io.taffrail.protocol.wire.GroupRebalances;
 import java.util.Collection;
 import java.util.HashMap;
@@ -96,8 +98,10 @@ public final class MemoryForUsers implements ClusterForUsers {
             }
 
             @Override
-            public CompletableFuture<Answer<Done>> deleteTopic(String topic) {
-                return onTopic(user, DELETE, topic, () -> cluster.deleteTopic(topic));
+            public CompletableFuture<Answer<Done>> deleteTopic(
+                    TopicImage topic, boolean validateOnly) {
+                return onTopic(
+                        user, DELETE, topic.name(), () -> cluster.deleteTopic(topic, validateOnly));
             }
 
             @Override
@@ -134,14 +138,20 @@ public final class MemoryForUsers implements ClusterForUsers {
         return new ClusterOperations() {
             @Override
             public CompletableFuture<Answer<List<Outcome>>> reassign(
-                    List<Move> moves, boolean mayResize) {
-                return onCluster(user, ALTER, () -> operations.reassign(moves, mayResize));
+                    List<Move> moves, boolean mayResize, boolean validateOnly) {
+                return onCluster(
+                        user, ALTER, () -> operations.reassign(moves, mayResize, validateOnly));
             }
 
             @Override
             public CompletableFuture<Answer<List<Outcome>>> electLeaders(
-                    boolean unclean, @Nullable List<TopicPartition> partitions) {
-                return onCluster(user, ALTER, () -> operations.electLeaders(unclean, partitions));
+                    boolean unclean,
+                    @Nullable List<TopicPartition> partitions,
+                    boolean validateOnly) {
+                return onCluster(
+                        user,
+                        ALTER,
+                        () -> operations.electLeaders(unclean, partitions, validateOnly));
             }
 
             @Override

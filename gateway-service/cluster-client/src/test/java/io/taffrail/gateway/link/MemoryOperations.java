@@ -23,13 +23,15 @@ public final class MemoryOperations implements ClusterOperations {
     }
 
     @Override
-    public CompletableFuture<Answer<List<Outcome>>> reassign(List<Move> moves, boolean mayResize) {
+    public CompletableFuture<Answer<List<Outcome>>> reassign(
+            List<Move> moves, boolean mayResize, boolean validateOnly) {
         List<Outcome> outcomes = new ArrayList<>();
-        moves.forEach(move -> outcomes.add(new Outcome(move.partition(), reassign(move))));
+        moves.forEach(
+                move -> outcomes.add(new Outcome(move.partition(), reassign(move, validateOnly))));
         return CompletableFuture.completedFuture(Answer.of(outcomes));
     }
 
-    private @Nullable Rejected reassign(Move move) {
+    private @Nullable Rejected reassign(Move move, boolean validateOnly) {
         TopicImage topic = cluster.image().topic(move.partition().topic());
         if (topic == null) {
             return new Rejected(Rejection.UNKNOWN_TOPIC_OR_PARTITION, "no such topic");
@@ -42,6 +44,9 @@ public final class MemoryOperations implements ClusterOperations {
             return new Rejected(
                     Rejection.NO_REASSIGNMENT_IN_PROGRESS,
                     "partition " + move.partition() + " is not being reassigned");
+        }
+        if (validateOnly) {
+            return null;
         }
         List<Integer> replicas = new ArrayList<>(target == null ? had : target);
         List<Integer> adding = new ArrayList<>(replicas);
@@ -60,7 +65,7 @@ public final class MemoryOperations implements ClusterOperations {
 
     @Override
     public CompletableFuture<Answer<List<Outcome>>> electLeaders(
-            boolean unclean, @Nullable List<TopicPartition> partitions) {
+            boolean unclean, @Nullable List<TopicPartition> partitions, boolean validateOnly) {
         List<Outcome> outcomes = new ArrayList<>();
         for (TopicPartition name : partitions == null ? List.<TopicPartition>of() : partitions) {
             TopicImage topic = cluster.image().topic(name.topic());
@@ -71,6 +76,8 @@ public final class MemoryOperations implements ClusterOperations {
                         new Outcome(
                                 name,
                                 new Rejected(Rejection.ELECTION_NOT_NEEDED, "it leads already")));
+            } else if (validateOnly) {
+                outcomes.add(new Outcome(name, null));
             } else {
                 cluster.apply(
                         new PartitionChanged(

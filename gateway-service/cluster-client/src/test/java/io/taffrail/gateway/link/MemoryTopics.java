@@ -66,6 +66,15 @@ abstract class MemoryTopics extends MemoryMetadata implements ClusterAdmin {
     }
 
     @Override
+    public CompletableFuture<Answer<Done>> deleteTopic(TopicImage topic, boolean validateOnly) {
+        if (decided().topic(topic.id()) == null) {
+            return unknown(topic.name());
+        }
+        return validateOnly
+                ? CompletableFuture.completedFuture(Answer.of(Done.DONE))
+                : deleteTopic(topic.name());
+    }
+
     public CompletableFuture<Answer<Done>> deleteTopic(String name) {
         TopicImage topic = decided().topic(name);
         if (topic == null) {

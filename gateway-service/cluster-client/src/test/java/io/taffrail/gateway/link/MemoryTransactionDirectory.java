@@ -98,7 +98,8 @@ public final class MemoryTransactionDirectory implements TransactionDirectory {
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> abort(String id) {
+    public CompletableFuture<Answer<Done>> abort(Description transaction) {
+        String id = transaction.id();
         if (!may(Operation.WRITE, id)) {
             return done(denied());
         }

@@ -6,12 +6,12 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.OffsetToken;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param topicIds the first digits of the topics' ids; a topic without one is taken as it is now
  */
 public record ResumeToken(Map<TopicPartition, Long> nextOffsets, Map<String, String> topicIds) {
-    private static final Pattern SHORT_ID = Pattern.compile("[0-9a-f]{8}");
+
     private static final Comparator<TopicPartition> BY_NAME =
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 
@@ -42,7 +42,7 @@ public record ResumeToken(Map<TopicPartition, Long> nextOffsets, Map<String, Str
     }
 
     static String shortId(UUID topicId) {
-        return topicId.toString().substring(0, 8);
+        return OffsetToken.shortId(topicId);
     }
 
     /**
@@ -92,43 +92,16 @@ public record ResumeToken(Map<TopicPartition, Long> nextOffsets, Map<String, Str
      * @throws IllegalArgumentException when the text is not a token
      */
     public static ResumeToken parse(String text) {
-        Map<TopicPartition, Long> offsets = new TreeMap<>(BY_NAME);
-        Map<String, String> ids = new HashMap<>();
-        for (String ofTopic : text.split(";", -1)) {
-            int colon = ofTopic.lastIndexOf(':');
-            if (colon <= 0) {
-                throw unreadable(text);
-            }
-            String[] name = ofTopic.substring(0, colon).split("@", 2);
-            String topic = name[0];
-            if (name.length == 2) {
-                if (topic.isEmpty() || !SHORT_ID.matcher(name[1]).matches()) {
-                    throw unreadable(text);
-                }
-                ids.put(topic, name[1]);
-            }
-            for (String pair : ofTopic.substring(colon + 1).split(",", -1)) {
-                int equals = pair.indexOf('=');
-                try {
-                    int partition = Integer.parseInt(pair.substring(0, Math.max(equals, 0)));
-                    long next = Long.parseLong(pair.substring(equals + 1));
-                    if (partition < 0 || next < 0) {
-                        throw unreadable(text);
-                    }
-                    offsets.put(new TopicPartition(topic, partition), next);
-                } catch (NumberFormatException e) {
-                    throw unreadable(text);
-                }
-            }
-        }
-        return new ResumeToken(offsets, ids);
+        return of(OffsetToken.parse(text));
     }
 
-    private static IllegalArgumentException unreadable(String text) {
-        return new IllegalArgumentException(
-                "'"
-                        + text
-                        + "' is not a resume token: use topic:partition=offset[,partition=offset][;topic:..]");
+    static ResumeToken of(OffsetToken token) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        token.offsets()
+                .forEach((partition, offset) ->
+                        offsets.put(
+                                new TopicPartition(partition.topic(), partition.number()), offset));
+        return new ResumeToken(offsets, token.topicIds());
     }
 
     @Override

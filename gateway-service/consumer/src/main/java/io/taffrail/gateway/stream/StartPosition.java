@@ -1,13 +1,10 @@
 package io.taffrail.gateway.stream;
 
-import io.taffrail.gateway.json.Timestamps;
 import io.taffrail.gateway.link.TopicPartition;
-import java.time.Duration;
-import java.time.format.DateTimeParseException;
-import java.util.Locale;
+import io.taffrail.plan.OffsetToken;
+import io.taffrail.plan.Position;
+import io.taffrail.plan.Times;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Where a reader begins, as it says in {@code from}. */
@@ -46,11 +43,6 @@ public sealed interface StartPosition {
         }
     }
 
-    Pattern SHORT_DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
-
-    /** Below this a plain number can be no time: it is the milliseconds of 1973. */
-    long SMALLEST_EPOCH_MS = 100_000_000_000L;
-
     /**
      * Reads {@code earliest}, {@code latest}, {@code table}, {@code -100}, an ISO time,
      * milliseconds since 1970, a duration such as {@code 10m} or {@code PT10M}, or a resume token
@@ -59,64 +51,41 @@ public sealed interface StartPosition {
      * @throws IllegalArgumentException naming what can be given
      */
     static StartPosition parse(String text, long nowMs) {
-        switch (text.toLowerCase(Locale.ROOT)) {
-            case "earliest", "beginning" -> {
-                return new Earliest();
-            }
-            case "latest", "end" -> {
-                return new Latest();
-            }
-            case "table" -> {
-                return new Table();
-            }
-            default -> {}
+        StartPosition position = parseOrNull(text, nowMs);
+        if (position == null) {
+            throw new IllegalArgumentException(
+                    "invalid from '"
+                            + text
+                            + "': use earliest, latest, table, -100 (the last 100 records), a time such as 2026-11-20T10:00:00Z or epoch milliseconds, a duration such as 10m, or a resume token.");
         }
-        if (text.startsWith("resume:")) {
-            return new At(ResumeToken.parse(text.substring("resume:".length())), true);
-        }
-        StartPosition byTime = parseTime(text, nowMs);
-        if (byTime != null) {
-            return byTime;
-        }
-        if (text.contains("=")) {
-            ResumeToken token = ResumeToken.parse(text);
-            return new At(token, !token.topicIds().isEmpty());
-        }
-        throw new IllegalArgumentException(
-                "invalid from '"
-                        + text
-                        + "': use earliest, latest, table, -100 (the last 100), a time such as 2026-11-20T10:00:00Z or"
-                        + " in ms since the epoch, a duration such as 10m, or a resume token");
+        return position;
     }
 
-    private static @Nullable StartPosition parseTime(String text, long nowMs) {
-        Matcher duration = SHORT_DURATION.matcher(text);
-        if (duration.matches()) {
-            long count = Long.parseLong(duration.group(1));
-            long unitMs =
-                    switch (duration.group(2)) {
-                        case "ms" -> 1;
-                        case "s" -> 1_000;
-                        case "m" -> 60_000;
-                        case "h" -> 3_600_000;
-                        default -> 86_400_000;
-                    };
-            return new Since(Math.max(0, nowMs - count * unitMs));
+    /**
+     * @return null if the text is not a position of a reader
+     * @throws IllegalArgumentException if it is a malformed token or an implausible time
+     */
+    static @Nullable StartPosition parseOrNull(String text, long nowMs) {
+        if (text.equalsIgnoreCase("table")) {
+            return new Table();
         }
-        if (text.startsWith("P")) {
-            try {
-                return new Since(Math.max(0, nowMs - Duration.parse(text).toMillis()));
-            } catch (DateTimeParseException | ArithmeticException e) {
-                return null;
-            }
-        }
-        Long number = Timestamps.parse(text);
-        if (number == null) {
-            return null;
-        }
-        if (number < 0) {
-            return new Last(-number);
-        }
-        return number >= SMALLEST_EPOCH_MS ? new Since(number) : null;
+        // Here, group:0=5 is a position in a topic named group.
+        return switch (text.startsWith("group:")
+                ? OffsetToken.parse(text)
+                : Position.parse(text, nowMs)) {
+            case Position.Earliest _ -> new Earliest();
+            case Position.Latest _ -> new Latest();
+            case Position.Time(long timestampMs) -> new Since(timestampMs);
+            // A plain number is a time, because an offset needs a partition.
+            case Position.Offset(long number) when number >= 100_000_000 ->
+                    new Since(Times.instantMs(Long.toString(number)));
+            case Position.Relative(boolean isBackward, long count) when isBackward && count > 0 ->
+                    new Last(count);
+            case OffsetToken token ->
+                    new At(
+                            ResumeToken.of(token),
+                            text.startsWith("resume:") || !token.topicIds().isEmpty());
+            case null, default -> null;
+        };
     }
 }

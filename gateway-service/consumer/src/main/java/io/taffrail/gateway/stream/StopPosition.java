@@ -32,13 +32,7 @@ public sealed interface StopPosition {
      * @throws IllegalArgumentException naming what can be given
      */
     static StopPosition parse(String text, long nowMs) {
-        StartPosition position = null;
-        try {
-            position = StartPosition.parse(text, nowMs);
-        } catch (IllegalArgumentException e) {
-            // Said below, in words for an end.
-        }
-        return switch (position) {
+        return switch (StartPosition.parseOrNull(text, nowMs)) {
             case StartPosition.Latest _ -> new End();
             case StartPosition.Since since -> new Before(since);
             case StartPosition.At at -> new At(at.token());

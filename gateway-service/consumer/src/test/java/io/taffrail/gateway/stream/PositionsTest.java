@@ -46,7 +46,7 @@ class PositionsTest {
         cluster.addTopic("orders", 1);
         for (int i = 0; i < 6; i++) {
             var writer = new BatchWriter(Compression.NONE, 1000);
-            writer.append(StartPosition.SMALLEST_EPOCH_MS + i, null, new byte[] {1}, List.of());
+            writer.append(100_000_000_000L + i, null, new byte[] {1}, List.of());
             cluster.produce(ORDERS, writer.build(), Acks.ALL, 1000).join();
         }
         cluster.deleteRecordsBefore(ORDERS, 2);

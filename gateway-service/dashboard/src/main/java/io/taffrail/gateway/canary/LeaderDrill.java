@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +69,16 @@ public final class LeaderDrill {
      * @param operations of the user who moves the leader
      */
     public Answer<DrillReport> run(ClusterOperations operations) throws InterruptedException {
+        return run(operations, (_, _) -> {});
+    }
+
+    /**
+     * @param confirmation receives the current and the next leader before anything moves, and may
+     *     throw to stop the test
+     */
+    public Answer<DrillReport> run(
+            ClusterOperations operations, BiConsumer<Integer, Integer> confirmation)
+            throws InterruptedException {
         if (!place.tryAcquire()) {
             return Answer.refused(
                     Rejection.THROTTLING_QUOTA_EXCEEDED,
@@ -86,9 +97,11 @@ public final class LeaderDrill {
                                 + " is being reassigned: wait for the reassignment, or cancel it");
             }
             List<Integer> order = withNextLeaderFirst(partition);
-            return order.isEmpty()
-                    ? Answer.refused(noOtherLeader(partition))
-                    : measure(partition, order, operations);
+            if (order.isEmpty()) {
+                return Answer.refused(noOtherLeader(partition));
+            }
+            confirmation.accept(partition.leader(), order.getFirst());
+            return measure(partition, order, operations);
         } finally {
             place.release();
         }

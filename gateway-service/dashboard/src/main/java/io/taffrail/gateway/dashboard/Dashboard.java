@@ -292,15 +292,18 @@ public final class Dashboard {
                                                 .limit(asked.limit())
                                                 .map(EventSentences::event)
                                                 .toList(),
-                                        lines.size() > asked.limit())));
+                                        lines.size() == query(asked).limit())));
     }
 
-    /** Asks for one more event than a page shows, to know whether there are older ones. */
+    /**
+     * Asks for one more event than a page shows, to know whether there are older ones. At the
+     * controller's limit, a full page counts as having older ones.
+     */
     private static HistoryQuery query(Channel.Events asked) {
         return new HistoryQuery(
                 asked.before(),
                 -1,
-                asked.limit() + 1,
+                Math.min(asked.limit() + 1, Channel.LIMIT_MAX),
                 EventSentences.types(asked.type()),
                 asked.q().isEmpty() ? null : asked.q(),
                 asked.fromMs(),

@@ -251,7 +251,7 @@ public final class HttpCall {
         return segments;
     }
 
-    private static List<String[]> pairs(@Nullable String text) {
+    static List<String[]> pairs(@Nullable String text) {
         List<String[]> pairs = new ArrayList<>();
         if (text == null) {
             return pairs;

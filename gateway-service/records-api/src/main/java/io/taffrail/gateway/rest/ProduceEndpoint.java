@@ -3,6 +3,7 @@ package io.taffrail.gateway.rest;
 import io.taffrail.gateway.body.Body;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.IsoTime;
@@ -19,10 +20,14 @@ import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.plan.Plan;
 import java.io.IOException;
+import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -160,7 +165,40 @@ final class ProduceEndpoint {
             throw new ProblemException(
                     Problem.badRequest("a tombstone requires a key: add ?key=.."));
         }
-        single(call, topic(call, topicName), tombstone, key(call));
+        RequestKey key = key(call);
+        PlanRequest.of(call.request()).confirm(() -> plan(call, topicName, tombstone));
+        single(call, topic(call, topicName), tombstone, key);
+    }
+
+    /** A plan requires the topic to exist, because a dry run must not create it. */
+    private Plan plan(HttpCall call, String topicName, NewRecord tombstone) {
+        TopicImage topic = ReadEndpoint.orProblem(topics.find(topicName, call.caller()));
+        byte[] key = Objects.requireNonNull(tombstone.key());
+        Rejected objection = call.caller().objectionToKey(key);
+        if (objection != null) {
+            throw new ProblemException(Problem.of(objection));
+        }
+        if (tombstone.partition() != NewRecord.ANY_PARTITION
+                && topic.partition(tombstone.partition()) == null) {
+            throw new ProblemException(
+                    Problem.of(
+                            new Rejected(
+                                    Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                                    "Topic "
+                                            + topicName
+                                            + " has no partition "
+                                            + tombstone.partition()
+                                            + ".")));
+        }
+        ReadEndpoint.orProblem(ReadEndpoint.orProblem(producer.form(topic)).encode(tombstone));
+        return Plan.of(
+                "write_tombstone",
+                "topic_name",
+                topicName,
+                "topic_id",
+                topic.id(),
+                "key_base64",
+                Base64.getEncoder().encodeToString(key));
     }
 
     private TopicImage topic(HttpCall call, String name) {

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.rest;
 
+import io.taffrail.gateway.http.DryRunResult;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
@@ -36,6 +37,8 @@ final class ServletAnswers {
         }
         try {
             door.answer(call);
+        } catch (DryRunResult result) {
+            call.json(200, result.toJson());
         } catch (ProblemException e) {
             answer(call, e.problem());
         } catch (InterruptedException e) {

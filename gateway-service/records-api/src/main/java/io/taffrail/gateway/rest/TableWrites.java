@@ -4,6 +4,7 @@ import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.body.Body;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.IsoTime;
@@ -32,10 +33,12 @@ import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.plan.Plan;
 import io.taffrail.protocol.wire.AppendCondition;
 import io.taffrail.protocol.wire.AppendOutcome;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -96,7 +99,7 @@ final class TableWrites {
     }
 
     void delete(HttpCall call, String topic, String key) throws IOException, InterruptedException {
-        begin(call, topic, key).get().run(null);
+        begin(call, topic, key).get().confirmed(PlanRequest.of(call.request())).run(null);
     }
 
     /**
@@ -187,6 +190,38 @@ final class TableWrites {
                     topic.partitions().stream()
                             .map(each -> new TopicPartition(topic.name(), each.partition()))
                             .toList();
+        }
+
+        /** The deletion to run. With a plan id it is conditional on the planned record. */
+        Write confirmed(PlanRequest request) {
+            if (!request.isPlanned()) {
+                return this;
+            }
+            // The plan reveals the current record.
+            call.require(Operation.READ, ResourceKind.TOPIC, topic.name());
+            RecordTag tag =
+                    Objects.requireNonNull(Objects.requireNonNull(lookUp(null)).latest()).tag();
+            if (!conditions.allowWrite(tag)) {
+                throw conditions.failure(call, key.text(), tag.ofRecord());
+            }
+            request.confirm(() ->
+                    Plan.of(
+                            "delete_key",
+                            "topic_name",
+                            topic.name(),
+                            "topic_id",
+                            topic.id(),
+                            "partition_id",
+                            tag.partition(),
+                            "offset",
+                            tag.offset()));
+            return new Write(
+                    call,
+                    topic,
+                    form,
+                    key,
+                    options,
+                    new Preconditions(List.of(tag.ofRecord()), List.of()));
         }
 
         /**

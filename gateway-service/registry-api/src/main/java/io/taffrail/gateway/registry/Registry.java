@@ -31,6 +31,7 @@ public final class Registry implements AutoCloseable {
 
     private final ClusterMetadata metadata;
     private final Loop loop;
+    private final Clock clock;
     private final SchemaLog log;
     private final CurrentImage current;
     private final RegistryWrites writes;
@@ -58,6 +59,7 @@ public final class Registry implements AutoCloseable {
             Supplier<byte[]> marks) {
         this.metadata = metadata;
         this.loop = loop;
+        this.clock = clock;
         this.log = new SchemaLog(reader, loop, RegistryTopic.PARTITION, next -> image = next);
         this.current = new CurrentImage(log);
         this.writes = new RegistryWrites(log, current, writer, loop, clock, marks);
@@ -124,6 +126,11 @@ public final class Registry implements AutoCloseable {
                 "this gateway has not read topic "
                         + RegistryTopic.NAME
                         + " yet: check that its leader is up");
+    }
+
+    /** What a change would return now. Nothing is written. */
+    public <T> T validate(RegistryImage current, Change<T> change) {
+        return change.decide(current, clock.nowMs()).answer();
     }
 
     /**

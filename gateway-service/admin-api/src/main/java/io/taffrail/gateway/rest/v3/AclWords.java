@@ -8,8 +8,10 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.ResourcePattern;
+import io.taffrail.plan.Plan;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,24 @@ record AclWords(
                 acl.host(),
                 acl.operation().name(),
                 acl.isAllowed() ? ALLOW : DENY);
+    }
+
+    Map<String, @Nullable Object> target() {
+        return Plan.target(
+                "resource_type",
+                resourceType,
+                "resource_name",
+                resourceName,
+                "pattern_type",
+                patternType,
+                "principal",
+                principal,
+                "host",
+                host,
+                "operation",
+                operation,
+                "permission",
+                permission);
     }
 
     /** Selects the ACLs that these words are about. */
@@ -92,6 +112,12 @@ record AclWords(
                     "An ACL requires a specific resource_type, operation and"
                             + " permission, and the pattern_type LITERAL or PREFIXED. ANY and"
                             + " MATCH are valid only in filters.");
+        }
+        if (patterns == Patterns.PREFIXED && given("resource_name", resourceName).endsWith("*")) {
+            throw Cluster.invalid(
+                    "The prefix "
+                            + resourceName
+                            + " contains *, which is not a wildcard in a prefix. Remove it, or use the name * with pattern_type LITERAL for all resources.");
         }
         return new Acl(
                 new ResourcePattern(

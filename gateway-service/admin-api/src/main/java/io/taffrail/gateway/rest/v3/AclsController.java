@@ -1,6 +1,7 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.rest.v3.AccessResources.AclList;
@@ -9,6 +10,8 @@ import io.taffrail.gateway.rest.v3.Resources.ListMetadata;
 import io.taffrail.gateway.rest.v3.Resources.Listing;
 import io.taffrail.gateway.rest.v3.Resources.Metadata;
 import io.taffrail.kernel.access.Acl;
+import io.taffrail.kernel.access.AclFilter;
+import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.util.Comparator;
@@ -32,6 +35,13 @@ import org.springframework.web.bind.annotation.RestController;
 public final class AclsController {
 
     private static final String ANY = "ANY";
+
+    private static final Comparator<Acl> IN_ORDER =
+            Comparator.comparing(Acl::resource)
+                    .thenComparing(Acl::principal)
+                    .thenComparing(Acl::host)
+                    .thenComparing(Acl::operation)
+                    .thenComparing(Acl::isAllowed);
 
     private final Cluster cluster;
 
@@ -130,19 +140,34 @@ public final class AclsController {
                         host,
                         operation,
                         permission);
-        List<Acl> gone = cluster.answer(cluster.accessAdmin().removeAcls(asked.filter()));
+        List<Acl> gone = remove(asked.filter());
         cluster.awaitShown(image -> image.access().acls().stream().noneMatch(gone::contains));
         return new AclList(resources(gone, clusterId, Addresses.of(request, clusterId).of("acls")));
     }
 
+    private List<Acl> remove(AclFilter filter) {
+        PlanRequest request = PlanRequest.ofThread();
+        if (!request.isPlanned()) {
+            return cluster.answer(cluster.accessAdmin().removeAcls(filter));
+        }
+        List<AclWords> planned =
+                cluster.answer(cluster.accessAdmin().acls(filter)).stream()
+                        .sorted(IN_ORDER)
+                        .map(AclWords::of)
+                        .toList();
+        request.confirm(
+                () -> new Plan("delete_acls", planned.stream().map(AclWords::target).toList()));
+        // One by one, because the filter could match an ACL that is added meanwhile.
+        var removals =
+                planned.stream()
+                        .map(acl -> cluster.accessAdmin().removeAcls(acl.filter()))
+                        .toList();
+        return removals.stream().flatMap(removal -> cluster.answer(removal).stream()).toList();
+    }
+
     private static List<AclResource> resources(List<Acl> acls, String clusterId, String address) {
         return acls.stream()
-                .sorted(
-                        Comparator.comparing(Acl::resource)
-                                .thenComparing(Acl::principal)
-                                .thenComparing(Acl::host)
-                                .thenComparing(Acl::operation)
-                                .thenComparing(Acl::isAllowed))
+                .sorted(IN_ORDER)
                 .map(acl -> {
                     AclWords words = AclWords.of(acl);
                     return new AclResource(

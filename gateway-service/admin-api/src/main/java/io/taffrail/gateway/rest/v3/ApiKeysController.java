@@ -2,15 +2,17 @@ package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.rest.v3.AccessResources.ApiKey;
 import io.taffrail.gateway.rest.v3.Resources.Listing;
 import io.taffrail.kernel.access.KeyText;
 import io.taffrail.kernel.access.Principal;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.plan.Plan;
+import io.taffrail.plan.Times;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
 import org.springframework.http.ResponseEntity;
@@ -99,15 +101,7 @@ public final class ApiKeysController {
     }
 
     private static long expiry(@Nullable String time) {
-        if (time == null) {
-            return NEVER;
-        }
-        try {
-            return OffsetDateTime.parse(time).toInstant().toEpochMilli();
-        } catch (DateTimeException e) {
-            throw Cluster.invalid(
-                    "Invalid expires_at " + time + ". Use a time such as 2030-01-31T00:00:00Z.");
-        }
+        return time == null ? NEVER : Times.instantMs(time);
     }
 
     /** Withdraws a key. Whatever was opened with it ends within two seconds. */
@@ -115,10 +109,25 @@ public final class ApiKeysController {
     ResponseEntity<Void> delete(
             @PathVariable("cluster") String clusterId, @PathVariable("id") String id) {
         cluster.image(clusterId);
+        PlanRequest.ofThread().confirm(() -> revocation(id));
         cluster.carryOut(
                 cluster.accessAdmin().deleteKey(id),
                 image -> !image.access().apiKeys().containsKey(id));
         return ResponseEntity.noContent().build();
+    }
+
+    private Plan revocation(String id) {
+        var key = cluster.image().access().apiKeys().get(id);
+        if (key == null) {
+            throw Cluster.notFound(404, "API key " + id + " does not exist.");
+        }
+        // A caller is shown exactly the keys that it may revoke.
+        if (cluster.answer(cluster.accessAdmin().keys(key.user())).isEmpty()) {
+            throw Cluster.rejected(
+                    Rejection.DELEGATION_TOKEN_AUTHORIZATION_FAILED,
+                    "Revoking another user's API key requires the CREATE_TOKENS permission for that user.");
+        }
+        return Plan.of("revoke_api_key", "id", id, "user_name", key.user());
     }
 
     private static ApiKey resource(

@@ -1,6 +1,7 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
@@ -13,6 +14,7 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -100,6 +102,14 @@ public final class BrokerOperationsController {
                                     + " is running. Drain and stop it before you unregister it.",
                             false));
         }
+        PlanRequest.ofThread()
+                .confirm(() ->
+                        Plan.of(
+                                "unregister_broker",
+                                "broker_id",
+                                id,
+                                "broker_epoch",
+                                node.epoch()));
         cluster.carryOut(
                 cluster.operations().unregister(id),
                 image -> {
@@ -111,13 +121,10 @@ public final class BrokerOperationsController {
 
     private void set(String clusterId, int id, @Nullable String value) {
         cluster.broker(clusterId, id);
-        boolean isDraining = value != null;
-        cluster.carryOut(
-                cluster.admin()
-                        .alterConfigs(
-                                ConfigResource.broker(id),
-                                List.of(new ConfigChange(BrokerConfigs.BROKER_DRAIN, value))),
-                image -> BrokerConfigs.isDraining(image, id) == isDraining);
+        cluster.alter(
+                ConfigResource.broker(id),
+                List.of(new ConfigChange(BrokerConfigs.BROKER_DRAIN, value)),
+                false);
     }
 
     private static Drain resource(MetadataImage image, int id, Addresses addresses) {

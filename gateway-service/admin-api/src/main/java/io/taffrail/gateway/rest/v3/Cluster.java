@@ -2,6 +2,7 @@ package io.taffrail.gateway.rest.v3;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.link.AccessAdmin;
@@ -23,6 +24,7 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -31,6 +33,7 @@ import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.Listeners;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -244,11 +247,15 @@ public final class Cluster {
     }
 
     /**
-     * Changes settings, or only says whether they could be changed.
+     * Changes settings, or only validates the change. Supports dry runs and plan ids.
      *
      * @param resource what they are settings of
      */
     void alter(ConfigResource resource, List<ConfigChange> changes, boolean isOnlyChecked) {
+        PlanRequest.ofThread()
+                .confirm(
+                        () -> ConfigChanges.plan(image(), Map.of(resource, changes)),
+                        () -> carryOut(admin().alterConfigs(resource, changes, true)));
         carryOut(admin().alterConfigs(resource, changes, isOnlyChecked));
         if (!isOnlyChecked) {
             awaitShown(image -> ConfigChanges.areShown(image.configs(resource), changes));
@@ -289,6 +296,10 @@ public final class Cluster {
     static ProblemException notFound(int code, String detail) {
         return new ProblemException(
                 new Problem(404, code, "not-found", "Not found", detail, false));
+    }
+
+    static ProblemException rejected(Rejection reason, String detail) {
+        return new ProblemException(problem(new Rejected(reason, detail)));
     }
 
     static ProblemException invalid(String detail) {

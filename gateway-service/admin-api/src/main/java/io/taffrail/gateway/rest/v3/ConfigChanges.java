@@ -2,11 +2,17 @@ package io.taffrail.gateway.rest.v3;
 
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.rest.v3.Resources.Synonym;
+import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.ConfigCatalogue;
+import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.ConfigSource;
 import io.taffrail.kernel.config.ConfigValue;
 import io.taffrail.kernel.config.ConfigValue.Candidate;
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -91,6 +97,39 @@ final class ConfigChanges {
                                 .orElse("Unknown setting " + name + "."));
             }
         }
+    }
+
+    /** The overrides before and after the changes. */
+    static Plan plan(MetadataImage image, Map<ConfigResource, List<ConfigChange>> changes) {
+        List<Map<String, @Nullable Object>> targets = new ArrayList<>();
+        changes.forEach((resource, ofResource) -> {
+            TopicImage topic =
+                    resource.type() == ConfigResource.Type.TOPIC
+                            ? image.topic(resource.name())
+                            : null;
+            for (ConfigChange change : ofResource) {
+                targets.add(
+                        Plan.target(
+                                "resource_type",
+                                resource.type().name(),
+                                "resource_name",
+                                resource.name(),
+                                "topic_id",
+                                topic == null ? null : topic.id(),
+                                "name",
+                                change.name(),
+                                "before",
+                                shown(change.name(), image.configs(resource).get(change.name())),
+                                "after",
+                                shown(change.name(), change.value())));
+            }
+        });
+        return new Plan("alter_configs", targets);
+    }
+
+    private static @Nullable String shown(String name, @Nullable String value) {
+        ConfigKey key = BrokerConfigs.all().find(name);
+        return value != null && key != null && key.isSecret() ? "(hidden)" : value;
     }
 
     /** When a setting is changed twice, the last change counts. */

@@ -1,12 +1,14 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.link.ClusterOperations.Outcome;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.rest.v3.OperationResources.PartitionResult;
 import io.taffrail.gateway.rest.v3.Resources.Listing;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,12 +44,27 @@ public final class ElectionsController {
             @PathVariable("cluster") String clusterId,
             @RequestBody Requests.Election asked) {
         MetadataImage before = cluster.image(clusterId);
+        boolean isUnclean = isUnclean(asked.electionType());
+        List<TopicPartition> partitions = partitions(asked.partitions());
+        PlanRequest planRequest = PlanRequest.of(request);
+        if (planRequest.isPlanned()) {
+            List<Outcome> planned =
+                    cluster.answer(cluster.operations().electLeaders(isUnclean, partitions, true));
+            planRequest.confirm(() ->
+                    PartitionResults.plan(
+                            "elect_leaders",
+                            before,
+                            planned,
+                            (_, now) ->
+                                    Plan.target(
+                                            "election_type",
+                                            isUnclean ? "UNCLEAN" : "PREFERRED",
+                                            "leader",
+                                            now.leader())));
+            partitions = planned.stream().map(Outcome::partition).toList();
+        }
         List<Outcome> outcomes =
-                cluster.answer(
-                        cluster.operations()
-                                .electLeaders(
-                                        isUnclean(asked.electionType()),
-                                        partitions(asked.partitions())));
+                cluster.answer(cluster.operations().electLeaders(isUnclean, partitions));
         List<TopicPartition> elected =
                 outcomes.stream().filter(o -> o.refused() == null).map(Outcome::partition).toList();
         cluster.awaitShown(

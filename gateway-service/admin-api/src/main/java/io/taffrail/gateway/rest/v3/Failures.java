@@ -1,8 +1,11 @@
 package io.taffrail.gateway.rest.v3;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.taffrail.gateway.http.DryRunResult;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.plan.PlanException;
 import jakarta.servlet.http.HttpServletRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +32,16 @@ public final class Failures {
 
     /** The body of an answer to a request that failed. */
     record Failure(@JsonProperty("error_code") int errorCode, String message) {}
+
+    @ExceptionHandler
+    ResponseEntity<?> onDryRun(DryRunResult result) {
+        return result.toResponse();
+    }
+
+    @ExceptionHandler
+    ResponseEntity<?> onPlan(PlanException failure, HttpServletRequest request) {
+        return answer(PlanRequest.of(request).problem(failure), request);
+    }
 
     @ExceptionHandler
     ResponseEntity<?> onProblem(ProblemException failure, HttpServletRequest request) {

@@ -1,19 +1,19 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.link.GroupDirectory.Description;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.reset.MovedOffset;
-import io.taffrail.gateway.reset.ResetTarget;
 import io.taffrail.gateway.rest.v3.GroupResources.OffsetChange;
 import io.taffrail.gateway.rest.v3.GroupResources.OffsetReset;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.plan.Partition;
+import io.taffrail.plan.ResetPlan;
 import jakarta.servlet.http.HttpServletRequest;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -21,7 +21,6 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
@@ -73,61 +72,44 @@ public final class GroupOffsetsController {
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
             @PathVariable("group") String name,
-            @Parameter(description = "Return the new offsets without committing them.")
-                    @RequestParam(name = DryRun.NAME, defaultValue = "false")
-                    boolean dryRun,
             @RequestBody Requests.OffsetReset asked) {
-        DryRun.refuseOtherWords(request);
+        PlanRequest planRequest = PlanRequest.of(request);
         Description group = groups.group(clusterId, name);
-        List<MovedOffset> plan =
-                resets.plan(
-                        group,
-                        target(asked.to()),
-                        ofTopics(clusterId, asked),
-                        chosen(clusterId, asked));
-        if (!dryRun) {
-            resets.carryOut(group, plan);
+        String to = asked.to();
+        if (to == null) {
+            throw Cluster.invalid("The field to is required. Specify the group's new position.");
         }
+        ResetPlan plan = resets.plan(group, to, selection(asked));
+        String planId = planRequest.verify(plan.plan());
+        if (!planRequest.isDryRun()) {
+            resets.apply(group, plan);
+        }
+        List<ResetPlan.Move> moves = plan.moves();
         return new OffsetReset(
                 "KafkaConsumerGroupOffsetReset",
                 Addresses.of(request, clusterId).offsets(name),
                 clusterId,
                 name,
-                dryRun,
-                plan.stream().mapToLong(MovedOffset::lagBefore).sum(),
-                plan.stream().mapToLong(MovedOffset::lagAfter).sum(),
-                plan.stream().map(GroupOffsetsController::resource).toList());
+                planRequest.isDryRun(),
+                moves.stream().mapToLong(ResetPlan.Move::lagBefore).sum(),
+                moves.stream().mapToLong(ResetPlan.Move::lagAfter).sum(),
+                moves.stream().map(GroupOffsetsController::resource).toList(),
+                moves.isEmpty() ? null : plan.position().toString(),
+                planId);
     }
 
-    private ResetTarget target(@Nullable String to) {
-        if (to == null) {
-            throw Cluster.invalid("The field to is required. Specify the group's new position.");
+    private static ResetPlan.@Nullable Selection selection(Requests.OffsetReset asked) {
+        if (asked.topics() == null && asked.partitions() == null) {
+            return null;
         }
-        try {
-            return ResetTarget.parse(to, resets.nowMs()).in(cluster.image());
-        } catch (IllegalArgumentException e) {
-            throw Cluster.invalid(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private List<TopicPartition> ofTopics(String clusterId, Requests.OffsetReset asked) {
-        List<TopicPartition> all = new ArrayList<>();
-        for (String topic : asked.topics() == null ? List.<String>of() : asked.topics()) {
-            all.addAll(partitions(clusterId, topic));
-        }
-        return all;
-    }
-
-    private List<TopicPartition> chosen(String clusterId, Requests.OffsetReset asked) {
-        List<TopicPartition> chosen = new ArrayList<>();
-        if (asked.partitions() != null) {
-            for (Requests.PartitionName each : asked.partitions()) {
-                TopicPartition named = Requests.partition(each.topicName(), each.partitionId());
-                cluster.partition(clusterId, named.topic(), named.partition());
-                chosen.add(named);
-            }
-        }
-        return chosen;
+        List<Requests.PartitionName> partitions =
+                Objects.requireNonNullElse(asked.partitions(), List.of());
+        return new ResetPlan.Selection(
+                Objects.requireNonNullElse(asked.topics(), List.of()),
+                partitions.stream()
+                        .map(each -> Requests.partition(each.topicName(), each.partitionId()))
+                        .map(each -> new Partition(each.topic(), each.partition()))
+                        .toList());
     }
 
     private List<TopicPartition> partitions(String clusterId, String topic) {
@@ -137,10 +119,10 @@ public final class GroupOffsetsController {
                 .toList();
     }
 
-    private static OffsetChange resource(MovedOffset moved) {
+    private static OffsetChange resource(ResetPlan.Move moved) {
         return new OffsetChange(
                 moved.partition().topic(),
-                moved.partition().partition(),
+                moved.partition().number(),
                 moved.before(),
                 moved.after(),
                 moved.startOffset(),
@@ -177,7 +159,7 @@ public final class GroupOffsetsController {
             @PathVariable("group") String name,
             @PathVariable("topic") String topic) {
         Description group = groups.group(clusterId, name);
-        resets.forget(group, partitions(clusterId, topic));
+        resets.forget(group, topic, partitions(clusterId, topic));
         return ResponseEntity.noContent().build();
     }
 
@@ -192,7 +174,7 @@ public final class GroupOffsetsController {
             @PathVariable("partition") int partition) {
         Description group = groups.group(clusterId, name);
         cluster.partition(clusterId, topic, partition);
-        resets.forget(group, List.of(new TopicPartition(topic, partition)));
+        resets.forget(group, topic, List.of(new TopicPartition(topic, partition)));
         return ResponseEntity.noContent().build();
     }
 }

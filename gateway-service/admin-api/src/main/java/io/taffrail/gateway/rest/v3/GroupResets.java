@@ -1,7 +1,7 @@
 package io.taffrail.gateway.rest.v3;
 
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.lag.LogBounds;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.GroupCalls.Committed;
 import io.taffrail.gateway.link.GroupDirectory.Description;
@@ -9,18 +9,18 @@ import io.taffrail.gateway.link.GroupDirectory.Member;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.reset.MovedOffset;
-import io.taffrail.gateway.reset.ResetRule;
-import io.taffrail.gateway.reset.ResetTarget;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
+import io.taffrail.plan.OffsetToken;
+import io.taffrail.plan.Plan;
+import io.taffrail.plan.Position;
+import io.taffrail.plan.ResetPlan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -36,132 +36,37 @@ public final class GroupResets {
 
     private final Cluster cluster;
     private final ConsumerGroups groups;
-    private final PartitionReader reader;
+    private final GatewayView view;
 
     public GroupResets(Cluster cluster, ConsumerGroups groups, PartitionReader reader) {
         this.cluster = cluster;
         this.groups = groups;
-        this.reader = reader.of(Isolation.COMMITTED);
-    }
-
-    long nowMs() {
-        return groups.nowMs();
+        this.view = new GatewayView(cluster, reader.of(Isolation.COMMITTED));
     }
 
     /**
-     * What a reset would do, by topic and partition.
-     *
-     * @param ofTopics the partitions of topics that were chosen
-     * @param chosen partitions that were chosen one by one; when there are none of both, it is
-     *     about those that the target means by itself
+     * @param selection null for all partitions that the position or the group has offsets for
      */
-    List<MovedOffset> plan(
-            Description group,
-            ResetTarget target,
-            Collection<TopicPartition> ofTopics,
-            Collection<TopicPartition> chosen) {
+    ResetPlan plan(Description group, String to, ResetPlan.@Nullable Selection selection) {
+        Position position = ResetPlan.parse(to, groups.nowMs());
         refuseWhileActive(group);
-        Map<TopicPartition, Long> committed =
-                cluster.answer(cluster.groupDirectory().offsets(group.group()));
-        Map<TopicPartition, Long> likeGroup = otherGroup(target);
-        var partitions =
-                new TreeSet<>(
-                        Comparator.comparing(TopicPartition::topic)
-                                .thenComparingInt(TopicPartition::partition));
-        partitions.addAll(ResetRule.partitions(target, ofTopics, chosen, committed, likeGroup));
-        partitions.removeIf(each -> isGone(each, committed));
-        if (partitions.isEmpty()) {
-            throw Cluster.invalid(
-                    "There is no partition to reset: group "
-                            + group.group()
-                            + " has no committed offsets in existing topics. Specify topics or partitions.");
+        if (position instanceof Position.Group other) {
+            groups.group(cluster.image().clusterId(), other.group());
         }
-        partitions.forEach(this::require);
-        return plan(target, partitions, committed, likeGroup);
-    }
-
-    /** A deleted topic has no offsets to move, and is refused when the request names it. */
-    private boolean isGone(TopicPartition partition, Map<TopicPartition, Long> committed) {
-        return committed.containsKey(partition)
-                && cluster.image().partition(partition.topic(), partition.partition()) == null;
-    }
-
-    private void require(TopicPartition partition) {
-        cluster.partition(cluster.image().clusterId(), partition.topic(), partition.partition());
-    }
-
-    private Map<TopicPartition, Long> otherGroup(ResetTarget target) {
-        if (!(target instanceof ResetTarget.LikeGroup other)) {
-            return Map.of();
-        }
-        groups.group(cluster.image().clusterId(), other.group());
-        return cluster.answer(cluster.groupDirectory().offsets(other.group()));
-    }
-
-    private List<MovedOffset> plan(
-            ResetTarget target,
-            Collection<TopicPartition> partitions,
-            Map<TopicPartition, Long> committed,
-            Map<TopicPartition, Long> likeGroup) {
-        LogBounds bounds = LogBounds.of(reader, partitions).join();
-        Map<TopicPartition, Answer<Long>> byTime =
-                target instanceof ResetTarget.Since since
-                        ? reader.offsets(partitions, since.timestampMs()).join()
-                        : Map.of();
-        List<MovedOffset> plan = new ArrayList<>();
-        List<TopicPartition> without = new ArrayList<>();
-        for (TopicPartition partition : partitions) {
-            long start = known(partition, bounds.start(partition), bounds);
-            long end = known(partition, bounds.end(partition), bounds);
-            Long before = committed.get(partition);
-            Long wanted =
-                    ResetRule.wanted(
-                            target,
-                            partition,
-                            before,
-                            start,
-                            end,
-                            likeGroup.get(partition),
-                            value(byTime.get(partition)));
-            if (wanted == null) {
-                without.add(partition);
-            } else {
-                plan.add(new MovedOffset(partition, before, wanted, start, end));
-            }
-        }
-        if (!without.isEmpty()) {
-            throw Cluster.invalid(ResetRule.objection(target, without));
-        }
+        ResetPlan plan = ResetPlan.of(view, group.group(), position, selection);
+        plan.topicIds()
+                .keySet()
+                .forEach(topic -> cluster.require(Operation.READ, ResourceKind.TOPIC, topic));
         return plan;
     }
 
-    /** The bound, which must have been learned. */
-    static long known(TopicPartition partition, @Nullable Long bound, LogBounds bounds) {
-        if (bound != null) {
-            return bound;
+    void apply(Description group, ResetPlan plan) {
+        if (plan.moves().isEmpty()) {
+            return;
         }
-        Rejected objection = bounds.objection(partition);
-        throw new ProblemException(
-                Cluster.problem(
-                        objection != null
-                                ? objection
-                                : new Rejected(
-                                        Rejection.UNKNOWN_TOPIC_OR_PARTITION,
-                                        "Partition " + partition + " has been deleted.")));
-    }
-
-    private @Nullable Long value(@Nullable Answer<Long> answer) {
-        return switch (answer) {
-            case null -> null;
-            case Answer.Given<Long> given -> given.value();
-            case Answer.Refused<Long> refused ->
-                    throw new ProblemException(Cluster.problem(refused.rejected()));
-        };
-    }
-
-    void carryOut(Description group, List<MovedOffset> plan) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        plan.forEach(moved -> offsets.put(moved.partition(), moved.after()));
+        plan.moves()
+                .forEach(move -> offsets.put(GatewayView.linked(move.partition()), move.after()));
         Answer<Committed> answer =
                 cluster.groupCalls().commit(group.group(), NO_MEMBER, NO_EPOCH, offsets).join();
         if (answer instanceof Answer.Refused<Committed> refused) {
@@ -179,11 +84,57 @@ public final class GroupResets {
 
     void delete(Description group) {
         refuseWhileActive(group);
+        PlanRequest.ofThread()
+                .confirm(() ->
+                        Plan.of(
+                                "delete_group",
+                                "consumer_group_id",
+                                group.group(),
+                                "offsets",
+                                new OffsetToken(view.committed(group.group()), Map.of())
+                                        .toString()));
         cluster.answer(cluster.groupDirectory().delete(group.group()));
     }
 
-    void forget(Description group, List<TopicPartition> partitions) {
+    /**
+     * @param partitions of that topic
+     */
+    void forget(Description group, String topic, List<TopicPartition> partitions) {
+        PlanRequest.ofThread().confirm(() -> offsetDeletion(group, topic, partitions));
         cluster.answer(cluster.groupDirectory().forget(group.group(), partitions));
+    }
+
+    private Plan offsetDeletion(Description group, String topic, List<TopicPartition> partitions) {
+        cluster.require(Operation.READ, ResourceKind.TOPIC, topic);
+        if (group.members().stream()
+                .flatMap(member -> member.assigned().stream())
+                .anyMatch(each -> each.topic().equals(topic))) {
+            throw Cluster.rejected(
+                    Rejection.GROUP_SUBSCRIBED_TO_TOPIC,
+                    "Group "
+                            + group.group()
+                            + " is consuming topic "
+                            + topic
+                            + ". Stop its consumers and retry.");
+        }
+        UUID topicId = view.topic(topic).id();
+        return new Plan(
+                "delete_offsets",
+                view.committed(group.group()).entrySet().stream()
+                        .filter(each -> partitions.contains(GatewayView.linked(each.getKey())))
+                        .map(each ->
+                                Plan.target(
+                                        "consumer_group_id",
+                                        group.group(),
+                                        "topic_name",
+                                        topic,
+                                        "topic_id",
+                                        topicId,
+                                        "partition_id",
+                                        each.getKey().number(),
+                                        "offset",
+                                        each.getValue()))
+                        .toList());
     }
 
     private static void refuseWhileActive(Description group) {

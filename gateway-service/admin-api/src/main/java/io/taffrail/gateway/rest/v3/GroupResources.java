@@ -105,6 +105,7 @@ final class GroupResources {
      *
      * @param dryRun whether nothing was changed
      * @param totalLagBefore records that were left to read in these partitions
+     * @param position the planned offsets as a token; null if no partition is selected
      */
     record OffsetReset(
             String kind,
@@ -114,7 +115,9 @@ final class GroupResources {
             @JsonProperty("dry_run") boolean dryRun,
             @JsonProperty("total_lag_before") long totalLagBefore,
             @JsonProperty("total_lag_after") long totalLagAfter,
-            List<OffsetChange> data) {}
+            List<OffsetChange> data,
+            @Nullable String position,
+            @JsonProperty("plan_id") String planId) {}
 
     /**
      * One partition's.

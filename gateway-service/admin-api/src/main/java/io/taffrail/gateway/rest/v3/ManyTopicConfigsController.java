@@ -1,6 +1,7 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
@@ -9,6 +10,7 @@ import io.taffrail.gateway.rest.v3.Resources.TopicFailure;
 import io.taffrail.gateway.rest.v3.Resources.TopicFailures;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.plan.Plan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +44,11 @@ public final class ManyTopicConfigsController {
             @PathVariable("cluster") String clusterId,
             @RequestBody Requests.TopicsAlterations asked) {
         Map<String, List<ConfigChange>> changes = changes(clusterId, asked);
-        boolean isOnlyChecked = Boolean.TRUE.equals(asked.validateOnly());
+        PlanRequest request = PlanRequest.ofThread();
+        if (!request.isDryRun()) {
+            request.confirm(() -> plan(changes));
+        }
+        boolean isOnlyChecked = request.isDryRun() || Boolean.TRUE.equals(asked.validateOnly());
         Map<String, CompletableFuture<Answer<Done>>> answers = new LinkedHashMap<>();
         changes.forEach((topic, ofTopic) ->
                 answers.put(
@@ -66,9 +72,21 @@ public final class ManyTopicConfigsController {
                                             image.configs(ConfigResource.topic(each.getKey())),
                                             each.getValue())));
         }
+        if (request.isDryRun() && failures.isEmpty()) {
+            request.confirm(() -> plan(changes));
+        }
         return failures.isEmpty()
                 ? ResponseEntity.noContent().build()
                 : ResponseEntity.status(207).body(new TopicFailures(failures));
+    }
+
+    private Plan plan(Map<String, List<ConfigChange>> changes) {
+        Map<ConfigResource, List<ConfigChange>> byResource = new LinkedHashMap<>();
+        changes.forEach((topic, ofTopic) -> {
+            cluster.requireSettings(topic);
+            byResource.put(ConfigResource.topic(topic), ofTopic);
+        });
+        return ConfigChanges.plan(cluster.image(), byResource);
     }
 
     private Map<String, List<ConfigChange>> changes(

@@ -43,6 +43,7 @@ final class OperationResources {
      *
      * @param dryRun whether nothing was deleted
      * @param recordsCount how many go in all partitions, counted as offsets
+     * @param position the planned offsets as a token; null if no partition is selected
      */
     record RecordDeletion(
             String kind,
@@ -51,7 +52,9 @@ final class OperationResources {
             @JsonProperty("topic_name") String topicName,
             @JsonProperty("dry_run") boolean dryRun,
             @JsonProperty("records_count") long recordsCount,
-            List<DeletedRecords> data) {}
+            List<DeletedRecords> data,
+            @Nullable String position,
+            @JsonProperty("plan_id") String planId) {}
 
     /**
      * One partition's.
@@ -80,7 +83,8 @@ final class OperationResources {
             @JsonProperty("created_count") int createdCount,
             @JsonProperty("changed_count") int changedCount,
             @JsonProperty("unchanged_count") int unchangedCount,
-            List<ImportedTopic> data) {}
+            List<ImportedTopic> data,
+            @JsonProperty("plan_id") String planId) {}
 
     /**
      * One topic's.

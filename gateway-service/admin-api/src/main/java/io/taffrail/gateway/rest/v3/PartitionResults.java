@@ -1,10 +1,19 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.taffrail.gateway.link.ClusterOperations.Outcome;
+import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.rest.v3.OperationResources.PartitionResult;
 import io.taffrail.gateway.rest.v3.Resources.ListMetadata;
 import io.taffrail.gateway.rest.v3.Resources.Listing;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Plan;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 
@@ -22,6 +31,38 @@ final class PartitionResults {
         List<PartitionResult> results = outcomes.stream().map(PartitionResults::result).toList();
         return ResponseEntity.status(isAllDone ? HttpStatus.OK : HttpStatus.MULTI_STATUS)
                 .body(new Listing<>(kind, metadata, results));
+    }
+
+    /**
+     * The plan for the outcomes of a validation.
+     *
+     * @param details the operation's own fields for a partition that exists
+     */
+    static Plan plan(
+            String operation,
+            MetadataImage image,
+            List<Outcome> outcomes,
+            BiFunction<TopicPartition, PartitionImage, Map<String, @Nullable Object>> details) {
+        List<Map<String, @Nullable Object>> targets = new ArrayList<>();
+        for (Outcome outcome : outcomes) {
+            TopicPartition name = outcome.partition();
+            TopicImage topic = image.topic(name.topic());
+            PartitionImage partition = image.partition(name.topic(), name.partition());
+            var target =
+                    Plan.target(
+                            "topic_name",
+                            name.topic(),
+                            "topic_id",
+                            topic == null ? null : topic.id(),
+                            "partition_id",
+                            name.partition());
+            if (partition != null) {
+                target.putAll(details.apply(name, partition));
+            }
+            target.put("error", outcome.refused() == null ? null : outcome.refused().message());
+            targets.add(target);
+        }
+        return new Plan(operation, targets);
     }
 
     private static PartitionResult result(Outcome outcome) {

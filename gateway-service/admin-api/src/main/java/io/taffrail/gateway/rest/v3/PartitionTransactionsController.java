@@ -3,6 +3,7 @@ package io.taffrail.gateway.rest.v3;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.IsoTime;
@@ -17,6 +18,7 @@ import io.taffrail.gateway.rest.v3.TransactionResources.OpenInPartition;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -204,6 +206,22 @@ public final class PartitionTransactionsController {
                                             + id
                                             + ". Abort it by that transactional id.")));
         }
+        PlanRequest.ofThread()
+                .confirm(() ->
+                        Plan.of(
+                                "abort_hanging_transaction",
+                                "topic_name",
+                                name,
+                                "topic_id",
+                                cluster.existing(clusterId, name).id(),
+                                "partition_id",
+                                number,
+                                "producer_id",
+                                producerId,
+                                "producer_epoch",
+                                found.producerEpoch(),
+                                "start_offset",
+                                found.startOffset()));
         cluster.carryOut(cluster.transactionDirectory().abort(partition, found));
         return ResponseEntity.noContent().build();
     }

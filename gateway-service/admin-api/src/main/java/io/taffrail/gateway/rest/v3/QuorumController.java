@@ -1,10 +1,14 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.link.ClusterOperations;
 import io.taffrail.gateway.rest.v3.OperationResources.Quorum;
 import io.taffrail.gateway.rest.v3.OperationResources.Voter;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.List;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -73,8 +77,29 @@ public final class QuorumController {
     ResponseEntity<Void> remove(
             @PathVariable("cluster") String clusterId, @PathVariable("controller") int id) {
         cluster.image(clusterId);
+        PlanRequest.ofThread().confirm(() -> removal(id));
         cluster.answer(cluster.operations().removeVoter(id));
         return ResponseEntity.noContent().build();
+    }
+
+    private Plan removal(int id) {
+        List<ClusterOperations.Voter> voters =
+                cluster.answer(cluster.operations().describeQuorum()).voters();
+        ClusterOperations.Voter voter =
+                voters.stream()
+                        .filter(each -> each.id() == id)
+                        .findFirst()
+                        .orElseThrow(() ->
+                                Cluster.rejected(
+                                        Rejection.VOTER_NOT_FOUND,
+                                        "Controller " + id + " is not a voter."));
+        if (voters.size() == 1) {
+            throw Cluster.rejected(
+                    Rejection.INVALID_REQUEST,
+                    "Controller " + id + " is the last voter. Add another voter first.");
+        }
+        return Plan.of(
+                "remove_voter", "controller_id", id, "host", voter.host(), "port", voter.port());
     }
 
     private static Voter resource(ClusterOperations.Voter voter, ClusterOperations.Quorum quorum) {

@@ -1,10 +1,12 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.rest.v3.AccessResources.Quota;
 import io.taffrail.gateway.rest.v3.Resources.Listing;
 import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import java.util.Objects;
@@ -74,10 +76,39 @@ public final class QuotasController {
                     "Specify the entity with user, client_id or ip, and at least one"
                             + " value in quotas.");
         }
+        PlanRequest.ofThread()
+                .confirm(
+                        () -> plan(entity, values),
+                        () ->
+                                cluster.carryOut(
+                                        cluster.accessAdmin().setQuotas(entity, values, true)));
         cluster.carryOut(
                 cluster.accessAdmin().setQuotas(entity, values),
                 image -> areShown(image, entity, values));
         return ResponseEntity.noContent().build();
+    }
+
+    private Plan plan(QuotaEntity entity, Map<String, @Nullable Double> values) {
+        Map<String, Double> before = cluster.image().access().quotas().get(entity);
+        return new Plan(
+                "alter_quotas",
+                values.keySet().stream()
+                        .sorted()
+                        .map(name ->
+                                Plan.target(
+                                        "user",
+                                        shown(entity.user()),
+                                        "client_id",
+                                        shown(entity.clientId()),
+                                        "ip",
+                                        shown(entity.ip()),
+                                        "name",
+                                        name,
+                                        "before",
+                                        before == null ? null : before.get(name),
+                                        "after",
+                                        values.get(name)))
+                        .toList());
     }
 
     private static @Nullable String meant(@Nullable String name) {

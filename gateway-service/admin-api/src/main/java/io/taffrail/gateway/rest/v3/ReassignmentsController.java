@@ -1,6 +1,7 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.link.ClusterOperations.Move;
 import io.taffrail.gateway.link.ClusterOperations.Outcome;
@@ -11,10 +12,14 @@ import io.taffrail.gateway.rest.v3.Resources.Listing;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -123,6 +128,13 @@ public final class ReassignmentsController {
             @RequestBody Requests.Reassignments asked) {
         cluster.image(clusterId);
         List<Move> moves = moves(asked);
+        PlanRequest.of(request)
+                .confirm(() ->
+                        plan(
+                                moves,
+                                cluster.answer(
+                                        cluster.operations()
+                                                .reassign(moves, asked.mayResize(), true))));
         List<Outcome> outcomes =
                 cluster.answer(cluster.operations().reassign(moves, asked.mayResize()));
         List<TopicPartition> done =
@@ -139,13 +151,31 @@ public final class ReassignmentsController {
     }
 
     private void change(Move move, boolean mayResize) {
+        PlanRequest.ofThread().confirm(() -> plan(List.of(move), reassign(move, mayResize, true)));
+        reassign(move, mayResize, false);
+        cluster.awaitShown(image -> isShown(image, move));
+    }
+
+    private List<Outcome> reassign(Move move, boolean mayResize, boolean validateOnly) {
         List<Outcome> outcomes =
-                cluster.answer(cluster.operations().reassign(List.of(move), mayResize));
+                cluster.answer(
+                        cluster.operations().reassign(List.of(move), mayResize, validateOnly));
         var refused = outcomes.getFirst().refused();
         if (refused != null) {
             throw new ProblemException(Cluster.problem(refused));
         }
-        cluster.awaitShown(image -> isShown(image, move));
+        return outcomes;
+    }
+
+    private Plan plan(List<Move> moves, List<Outcome> outcomes) {
+        Map<TopicPartition, @Nullable List<Integer>> after = new HashMap<>();
+        moves.forEach(move -> after.putIfAbsent(move.partition(), move.replicas()));
+        return PartitionResults.plan(
+                "reassign_partitions",
+                cluster.image(),
+                outcomes,
+                (name, now) ->
+                        Plan.target("before", now.targetReplicas(), "after", after.get(name)));
     }
 
     private static boolean isShown(MetadataImage image, Move move) {

@@ -1,34 +1,28 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.lag.LogBounds;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.purge.PurgeRule;
-import io.taffrail.gateway.purge.ShortenedLog;
-import io.taffrail.gateway.reset.ResetTarget;
 import io.taffrail.gateway.rest.v3.OperationResources.DeletedRecords;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.PurgePlan;
 import jakarta.servlet.http.HttpServletRequest;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
@@ -78,113 +72,60 @@ public final class RecordDeletionController {
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
             @PathVariable("topic") String name,
-            @Parameter(description = "Return what would be deleted without deleting it.")
-                    @RequestParam(name = DryRun.NAME, defaultValue = "false")
-                    boolean dryRun,
             @RequestBody Requests.RecordDeletion asked) {
-        DryRun.refuseOtherWords(request);
-        TopicImage topic = cluster.topic(clusterId, name);
-        PurgeRule.refusal(topic, cluster.configs().topicList(name, TopicConfigs.CLEANUP_POLICY))
-                .ifPresent(RecordDeletionController::refuse);
-        List<ShortenedLog> plan = plan(clusterId, topic, target(asked.before()), asked);
-        if (!dryRun) {
-            carryOut(plan);
+        PlanRequest planRequest = PlanRequest.of(request);
+        requirePurgeable(cluster.topic(clusterId, name));
+        String before = asked.before();
+        if (before == null) {
+            throw Cluster.invalid(
+                    "The field before is required. Specify the first record to keep, or latest to delete all records.");
+        }
+        PurgePlan plan =
+                PurgePlan.of(
+                        new GatewayView(cluster, reader),
+                        name,
+                        PurgePlan.parse(before, groups.nowMs()),
+                        asked.partitions());
+        String planId = planRequest.verify(plan.plan());
+        if (!planRequest.isDryRun()) {
+            apply(plan);
         }
         return new OperationResources.RecordDeletion(
                 "KafkaRecordDeletion",
                 Addresses.of(request, clusterId).topic(name),
                 clusterId,
                 name,
-                dryRun,
-                plan.stream().mapToLong(ShortenedLog::records).sum(),
-                plan.stream().map(RecordDeletionController::resource).toList());
+                planRequest.isDryRun(),
+                plan.records(),
+                plan.ranges().stream().map(RecordDeletionController::resource).toList(),
+                plan.ranges().isEmpty() ? null : plan.position().toString(),
+                planId);
     }
 
-    private ResetTarget target(@Nullable String before) {
-        if (before == null) {
-            throw Cluster.invalid(
-                    "The field before is required. Specify the first record to keep,"
-                            + " or latest to delete all records.");
+    private void requirePurgeable(TopicImage topic) {
+        String name = topic.name();
+        if (topic.internal() || StateTopics.contains(name)) {
+            throw Cluster.rejected(
+                    Rejection.INVALID_TOPIC_EXCEPTION,
+                    StateTopics.deletionObjection(name)
+                            .orElse(
+                                    "Records of internal topic "
+                                            + name
+                                            + " cannot be deleted. Lower its retention.ms instead."));
         }
-        try {
-            return PurgeRule.parse(before, groups.nowMs()).in(cluster.image());
-        } catch (IllegalArgumentException e) {
-            throw Cluster.invalid(String.valueOf(e.getMessage()));
-        }
+        PurgePlan.objection(name, cluster.configs().topicList(name, TopicConfigs.CLEANUP_POLICY))
+                .ifPresent(objection -> {
+                    throw Cluster.rejected(Rejection.POLICY_VIOLATION, objection);
+                });
     }
 
-    /** Nothing is deleted when one of the partitions cannot be shortened like that. */
-    private List<ShortenedLog> plan(
-            String clusterId, TopicImage topic, ResetTarget target, Requests.RecordDeletion asked) {
-        List<TopicPartition> partitions = partitions(clusterId, topic, target, asked.partitions());
-        LogBounds bounds = LogBounds.of(reader, partitions).join();
-        Map<TopicPartition, Answer<Long>> byTime =
-                target instanceof ResetTarget.Since since
-                        ? reader.offsets(partitions, since.timestampMs()).join()
-                        : Map.of();
-        List<ShortenedLog> plan = new ArrayList<>();
-        for (TopicPartition partition : partitions) {
-            long start = GroupResets.known(partition, bounds.start(partition), bounds);
-            long end = GroupResets.known(partition, bounds.end(partition), bounds);
-            Answer<Long> since = byTime.get(partition);
-            Long wanted =
-                    PurgeRule.wanted(
-                            target, partition, end, since == null ? null : Cluster.given(since));
-            if (wanted == null) {
-                throw Cluster.invalid(
-                        "The field before has no offset for " + partition + ". Add one.");
-            }
-            var log = new ShortenedLog(partition, start, end, wanted);
-            String objection = PurgeRule.objection(log);
-            if (objection != null) {
-                throw Cluster.invalid(objection);
-            }
-            plan.add(log);
-        }
-        return plan;
-    }
-
-    private List<TopicPartition> partitions(
-            String clusterId,
-            TopicImage topic,
-            ResetTarget target,
-            @Nullable List<Integer> chosen) {
-        if (chosen != null) {
-            chosen.forEach(number -> cluster.partition(clusterId, topic.name(), number));
-            return named(topic, chosen);
-        }
-        if (target instanceof ResetTarget.Given given) {
-            for (TopicPartition each : given.nextOffsets().keySet()) {
-                if (!each.topic().equals(topic.name())) {
-                    throw Cluster.invalid(
-                            "The field before names a partition of topic "
-                                    + each.topic()
-                                    + ", but the path names topic "
-                                    + topic.name()
-                                    + ".");
-                }
-                cluster.partition(clusterId, each.topic(), each.partition());
-            }
-            return named(
-                    topic,
-                    given.nextOffsets().keySet().stream().map(TopicPartition::partition).toList());
-        }
-        return named(topic, topic.partitions().stream().map(PartitionImage::partition).toList());
-    }
-
-    private static List<TopicPartition> named(TopicImage topic, List<Integer> numbers) {
-        return numbers.stream()
-                .distinct()
-                .sorted()
-                .map(number -> new TopicPartition(topic.name(), number))
-                .toList();
-    }
-
-    private void carryOut(List<ShortenedLog> plan) {
+    private void apply(PurgePlan plan) {
         Map<TopicPartition, Long> firstKept = new HashMap<>();
-        plan.stream()
-                .filter(log -> log.records() > 0)
-                .forEach(log -> firstKept.put(log.partition(), log.newStartOffset()));
+        plan.ranges().stream()
+                .filter(range -> range.records() > 0)
+                .forEach(range ->
+                        firstKept.put(
+                                GatewayView.linked(range.partition()), range.newStartOffset()));
         Map<TopicPartition, Rejected> refused = new HashMap<>();
         cluster.deletions()
                 .deleteBefore(firstKept)
@@ -217,9 +158,9 @@ public final class RecordDeletionController {
         throw new ProblemException(Cluster.problem(rejected));
     }
 
-    private static DeletedRecords resource(ShortenedLog log) {
+    private static DeletedRecords resource(PurgePlan.Range log) {
         return new DeletedRecords(
-                log.partition().partition(),
+                log.partition().number(),
                 log.startOffset(),
                 log.endOffset(),
                 log.newStartOffset(),

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.rest.v3;
 
+import com.fasterxml.jackson.annotation.Nulls;
 import io.taffrail.gateway.body.Body;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.http.Problem;
@@ -27,6 +28,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.exc.InvalidFormatException;
+import tools.jackson.databind.exc.InvalidNullException;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.json.JsonMapper;
@@ -40,6 +42,8 @@ public final class RequestReader extends AbstractHttpMessageConverter<Object> {
     private static final JsonMapper JSON =
             JsonMapper.builder()
                     .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+                    .changeDefaultNullHandling(nulls -> nulls.withContentNulls(Nulls.FAIL))
                     .addHandler(new NullsAreNothing())
                     .build();
 
@@ -146,6 +150,9 @@ public final class RequestReader extends AbstractHttpMessageConverter<Object> {
     private static String mismatch(DatabindException e) {
         String path = path(e);
         String what = path.isEmpty() ? "the request body" : path;
+        if (e instanceof InvalidNullException) {
+            return what + " must not be null.";
+        }
         String found = e instanceof InvalidFormatException format ? " " + format.getValue() : "";
         Class<?> wanted =
                 e instanceof MismatchedInputException other ? other.getTargetType() : null;

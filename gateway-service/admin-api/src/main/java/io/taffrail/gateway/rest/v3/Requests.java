@@ -1,7 +1,11 @@
 package io.taffrail.gateway.rest.v3;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.plan.Position;
+import io.taffrail.plan.PurgePlan;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -112,10 +116,10 @@ final class Requests {
     /**
      * Where a group is to go on.
      *
-     * @param to in one word, as {@code ResetTarget} has them; a number is an offset
+     * @param to in one word, as {@link Position} has them; a number is an offset
      * @param topics all partitions of these
-     * @param partitions these, beside those of the topics; without any the reset is about all that
-     *     the group has committed, or about those that the word names
+     * @param partitions these, beside those of the topics; without both fields the reset is about
+     *     all that the group has committed, or about those that the word names
      */
     record OffsetReset(
             @Nullable String to,
@@ -125,8 +129,8 @@ final class Requests {
     /**
      * Which records of a topic are to go.
      *
-     * @param before the first that stays, in one word, as {@code PurgeRule} reads it
-     * @param partitions only of these; without any of all that the word is about
+     * @param before the first that stays, in one word, as {@link PurgePlan} reads it
+     * @param partitions only of these; if absent, of all that the word is about
      */
     record RecordDeletion(@Nullable String before, @Nullable List<Integer> partitions) {}
 
@@ -158,7 +162,7 @@ final class Requests {
             @Nullable String user,
             @JsonProperty("client_id") @Nullable String clientId,
             @Nullable String ip,
-            @Nullable Map<String, @Nullable Double> quotas) {}
+            @JsonSetter(contentNulls = Nulls.SET) @Nullable Map<String, @Nullable Double> quotas) {}
 
     /** A partition's name. */
     record PartitionName(

@@ -1,6 +1,7 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
 import io.taffrail.gateway.link.PartitionReader;
@@ -19,6 +20,7 @@ import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Plan;
 import io.taffrail.protocol.wire.StrayLogsRequest;
 import io.taffrail.protocol.wire.StrayLogsResponse;
 import jakarta.servlet.http.HttpServletRequest;
@@ -38,7 +40,6 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Lists, adopts and removes the logs that brokers have set aside (docs/guides/recovery.md). */
@@ -89,15 +90,16 @@ public final class StrayLogsController {
     StrayRemoval remove(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
-            @RequestParam(name = DryRun.NAME, defaultValue = "false") boolean dryRun,
             @RequestBody StraySelection selection) {
-        DryRun.refuseOtherWords(request);
+        PlanRequest planRequest = PlanRequest.of(request);
+        boolean dryRun = planRequest.isDryRun();
         StrayLog log = find(clusterId, selection);
+        String planId = planRequest.verify(Plan.of("remove_stray_log", "log", log));
         if (!dryRun) {
             cluster.answer(
                     cluster.brokers().strays(log.brokerId(), StrayLogsRequest.remove(log.path())));
         }
-        return new StrayRemoval("KafkaStrayLogRemoval", dryRun, log);
+        return new StrayRemoval("KafkaStrayLogRemoval", dryRun, log, planId);
     }
 
     /** Creates the topic if necessary, and responds when the records are readable. */
@@ -105,9 +107,9 @@ public final class StrayLogsController {
     StrayAdoption adopt(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
-            @RequestParam(name = DryRun.NAME, defaultValue = "false") boolean dryRun,
             @RequestBody StraySelection selection) {
-        DryRun.refuseOtherWords(request);
+        PlanRequest planRequest = PlanRequest.of(request);
+        boolean dryRun = planRequest.isDryRun();
         StrayLogList all = list(request, clusterId);
         AdoptionPlan plan =
                 selection.path() == null
@@ -116,6 +118,17 @@ public final class StrayLogsController {
                                 find(clusterId, selection),
                                 selection.topic(),
                                 selection.partition());
+        TopicImage existing = cluster.image().topic(plan.topic());
+        String planId =
+                planRequest.verify(
+                        Plan.of(
+                                "adopt_stray_logs",
+                                "topic_name",
+                                plan.topic(),
+                                "topic_id",
+                                existing == null ? null : existing.id(),
+                                "logs",
+                                plan.logs()));
         int created = prepareTopic(plan, all.data(), dryRun);
         if (!dryRun) {
             TopicImage topic = cluster.existing(clusterId, plan.topic());
@@ -142,7 +155,8 @@ public final class StrayLogsController {
                                                 : awaitEnd(
                                                         new TopicPartition(
                                                                 plan.topic(), partition)))));
-        return new StrayAdoption("KafkaStrayLogAdoption", dryRun, plan.topic(), created, adopted);
+        return new StrayAdoption(
+                "KafkaStrayLogAdoption", dryRun, plan.topic(), created, adopted, planId);
     }
 
     private StrayLog find(String clusterId, StraySelection selection) {

@@ -50,7 +50,11 @@ final class StrayResources {
             @JsonProperty("unavailable_broker_ids") List<Integer> unavailable,
             List<StrayLog> data) {}
 
-    record StrayRemoval(String kind, @JsonProperty("dry_run") boolean dryRun, StrayLog log) {}
+    record StrayRemoval(
+            String kind,
+            @JsonProperty("dry_run") boolean dryRun,
+            StrayLog log,
+            @JsonProperty("plan_id") String planId) {}
 
     /**
      * @param createdPartitions the partition count of the topic if it was created, otherwise 0
@@ -60,7 +64,8 @@ final class StrayResources {
             @JsonProperty("dry_run") boolean dryRun,
             @JsonProperty("topic_name") String topic,
             @JsonProperty("created_partitions_count") int createdPartitions,
-            List<AdoptedLog> data) {}
+            List<AdoptedLog> data,
+            @JsonProperty("plan_id") String planId) {}
 
     /**
      * @param endOffset null in a dry run

@@ -1,7 +1,6 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.ExampleObject;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
@@ -14,6 +13,7 @@ import io.taffrail.gateway.definition.DefinitionText;
 import io.taffrail.gateway.definition.ImportPlan;
 import io.taffrail.gateway.definition.TopicChange;
 import io.taffrail.gateway.definition.TopicDefinition;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.rest.v3.OperationResources.ImportedTopic;
 import io.taffrail.gateway.rest.v3.OperationResources.TopicImport;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -28,7 +28,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
@@ -116,16 +115,9 @@ public final class TopicDefinitionsController {
                                 "The file is invalid. The message names the line and the cause.")
             })
     @PutMapping(produces = "application/json")
-    TopicImport importAll(
-            HttpServletRequest request,
-            @PathVariable("cluster") String clusterId,
-            @Parameter(
-                            description =
-                                    "Validate the file and return the changes without applying them.")
-                    @RequestParam(name = DryRun.NAME, defaultValue = "false")
-                    boolean dryRun)
+    TopicImport importAll(HttpServletRequest request, @PathVariable("cluster") String clusterId)
             throws IOException, InterruptedException {
-        return apply(request, clusterId, read(request), dryRun);
+        return apply(request, clusterId, read(request));
     }
 
     @Operation(
@@ -137,12 +129,7 @@ public final class TopicDefinitionsController {
     TopicImport importOne(
             HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
-            @PathVariable("topic") String name,
-            @Parameter(
-                            description =
-                                    "Validate the file and return the changes without applying them.")
-                    @RequestParam(name = DryRun.NAME, defaultValue = "false")
-                    boolean dryRun)
+            @PathVariable("topic") String name)
             throws IOException, InterruptedException {
         List<TopicDefinition> topics = read(request);
         boolean isOfPath = topics.size() == 1 && topics.getFirst().name().equals(name);
@@ -157,12 +144,12 @@ public final class TopicDefinitionsController {
                                     .collect(Collectors.joining(", "))
                             + ". Use the same topic in both, or remove the topic from the path.");
         }
-        return apply(request, clusterId, topics, dryRun);
+        return apply(request, clusterId, topics);
     }
 
     private List<TopicDefinition> read(HttpServletRequest request)
             throws IOException, InterruptedException {
-        DryRun.refuseOtherWords(request);
+
         try (Body body = bodies.readText(request)) {
             return DefinitionReader.read(body.bytes());
         } catch (IllegalArgumentException e) {
@@ -171,15 +158,16 @@ public final class TopicDefinitionsController {
     }
 
     private TopicImport apply(
-            HttpServletRequest request,
-            String clusterId,
-            List<TopicDefinition> topics,
-            boolean dryRun) {
+            HttpServletRequest request, String clusterId, List<TopicDefinition> topics) {
+        PlanRequest planRequest = PlanRequest.of(request);
+        boolean dryRun = planRequest.isDryRun();
         topics.forEach(topic -> cluster.requireSettings(topic.name()));
-        ImportPlan plan = ImportPlan.of(topics, cluster.image(clusterId), cluster.configs());
+        MetadataImage image = cluster.image(clusterId);
+        ImportPlan plan = ImportPlan.of(topics, image, cluster.configs());
         if (!plan.objections().isEmpty()) {
             throw Cluster.invalid(inShort(plan.objections()));
         }
+        String planId = planRequest.verify(plan.targets(image));
         imports.check(plan.changes());
         if (!dryRun) {
             imports.carryOut(plan.changes());
@@ -200,7 +188,8 @@ public final class TopicDefinitionsController {
                                         change.isNew(),
                                         change.mayDeleteRecords(),
                                         change.differences()))
-                        .toList());
+                        .toList(),
+                planId);
     }
 
     private static String inShort(List<String> objections) {

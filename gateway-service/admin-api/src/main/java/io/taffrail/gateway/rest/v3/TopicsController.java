@@ -1,12 +1,14 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.rest.v3.Resources.Listing;
 import io.taffrail.gateway.rest.v3.Resources.Topic;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Plan;
 import io.taffrail.protocol.access.AuthorizedOperations;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
@@ -108,7 +110,27 @@ public final class TopicsController {
                             + " route can change.");
         }
         TopicImage before = cluster.topic(clusterId, name);
-        if (before.partitions().size() != count) {
+        boolean isChanged = before.partitions().size() != count;
+        PlanRequest.of(request)
+                .confirm(
+                        () ->
+                                Plan.of(
+                                        "add_partitions",
+                                        "topic_name",
+                                        name,
+                                        "topic_id",
+                                        before.id(),
+                                        "before",
+                                        before.partitions().size(),
+                                        "after",
+                                        count),
+                        () -> {
+                            if (isChanged) {
+                                cluster.carryOut(
+                                        cluster.admin().createPartitions(name, count, true));
+                            }
+                        });
+        if (isChanged) {
             cluster.carryOut(
                     cluster.admin().createPartitions(name, count),
                     image -> image.partition(before.id(), count - 1) != null);
@@ -120,8 +142,13 @@ public final class TopicsController {
     ResponseEntity<Void> delete(
             @PathVariable("cluster") String clusterId, @PathVariable("topic") String name) {
         TopicImage topic = cluster.topic(clusterId, name);
+        PlanRequest.ofThread()
+                .confirm(
+                        () -> Plan.of("delete_topic", "topic_name", name, "topic_id", topic.id()),
+                        () -> cluster.carryOut(cluster.admin().deleteTopic(topic, true)));
         cluster.carryOut(
-                cluster.admin().deleteTopic(name), image -> image.topic(topic.id()) == null);
+                cluster.admin().deleteTopic(topic, false),
+                image -> image.topic(topic.id()) == null);
         return ResponseEntity.noContent().build();
     }
 

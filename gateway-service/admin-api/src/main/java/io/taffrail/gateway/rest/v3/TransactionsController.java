@@ -4,6 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.IsoTime;
@@ -20,11 +21,12 @@ import io.taffrail.gateway.link.TransactionDirectory.Wanted;
 import io.taffrail.gateway.rest.v3.Resources.Listing;
 import io.taffrail.gateway.rest.v3.TransactionResources.PartOfTransaction;
 import io.taffrail.gateway.rest.v3.TransactionResources.Transaction;
-import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Sleeper;
+import io.taffrail.plan.Plan;
+import io.taffrail.plan.Times;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Comparator;
 import java.util.List;
@@ -145,20 +147,8 @@ public final class TransactionsController {
         return word.replaceAll("(?<=[a-z])(?=[A-Z])", "_").toUpperCase(Locale.ROOT);
     }
 
-    private long ageMs(String text) {
-        if (text.isEmpty()) {
-            return -1;
-        }
-        long nowMs = groups.nowMs();
-        try {
-            if (StartPosition.parse(text, nowMs) instanceof StartPosition.Since(long sinceMs)) {
-                return Math.max(0, nowMs - sinceMs);
-            }
-        } catch (IllegalArgumentException e) {
-            // Said below, in words for a duration.
-        }
-        throw Cluster.invalid(
-                "older_than=" + text + " is not a duration. Use a value such as 30s, 10m or PT1H.");
+    private static long ageMs(String text) {
+        return text.isEmpty() ? -1 : Times.durationMs(text);
     }
 
     @Operation(
@@ -262,7 +252,8 @@ public final class TransactionsController {
             @PathVariable("cluster") String clusterId, @PathVariable("transaction") String id)
             throws InterruptedException {
         Description found = describe(clusterId, id);
-        if (!found.isOpen()) {
+        // A commit cannot be undone once it is decided.
+        if (!found.isOpen() || found.state().equals("PrepareCommit")) {
             throw new ProblemException(
                     Problem.of(
                             new Rejected(
@@ -274,8 +265,28 @@ public final class TransactionsController {
                                             + upper(found.state())
                                             + ".")));
         }
+        PlanRequest.ofThread()
+                .confirm(() ->
+                        Plan.of(
+                                "abort_transaction",
+                                "transactional_id",
+                                id,
+                                "producer_id",
+                                found.producerId(),
+                                "producer_epoch",
+                                found.producerEpoch(),
+                                "started_at",
+                                IsoTime.format(found.startMs())));
         for (int attempt = 1; ; attempt++) {
-            Answer<Done> answer = cluster.transactionDirectory().abort(id).join();
+            Answer<Done> answer = cluster.transactionDirectory().abort(found).join();
+            if (answer instanceof Answer.Refused<Done>(Rejected why)
+                    && why.reason() == Rejection.INVALID_TXN_STATE) {
+                throw new ProblemException(
+                        PlanRequest.changed(
+                                "The transaction of "
+                                        + id
+                                        + " ended before it could be aborted. No later transaction was aborted."));
+            }
             boolean isUnderWay =
                     answer instanceof Answer.Refused<Done>(Rejected why)
                             && why.reason() == Rejection.CONCURRENT_TRANSACTIONS;

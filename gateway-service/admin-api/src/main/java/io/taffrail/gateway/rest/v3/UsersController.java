@@ -1,9 +1,12 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.rest.v3.AccessResources.User;
 import io.taffrail.gateway.rest.v3.Resources.Listing;
+import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.List;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -54,6 +57,7 @@ public final class UsersController {
         if (password == null || password.isEmpty()) {
             throw Cluster.invalid("The field password is required and must not be empty.");
         }
+        PlanRequest.ofThread().confirm(() -> plan("set_password", user));
         cluster.carryOut(
                 cluster.accessAdmin().setPassword(user, password),
                 image -> !image.access().credentials(user).isEmpty());
@@ -65,9 +69,29 @@ public final class UsersController {
     ResponseEntity<Void> delete(
             @PathVariable("cluster") String clusterId, @PathVariable("user") String user) {
         cluster.image(clusterId);
+        PlanRequest.ofThread()
+                .confirm(() -> {
+                    if (cluster.image().access().credentials(user).isEmpty()) {
+                        throw Cluster.notFound(404, "User " + user + " does not exist.");
+                    }
+                    return plan("delete_user", user);
+                });
         cluster.carryOut(
                 cluster.accessAdmin().deletePassword(user),
                 image -> image.access().credentials(user).isEmpty());
         return ResponseEntity.noContent().build();
+    }
+
+    /** Each password has its own salt, which reveals a user that was changed or recreated. */
+    private Plan plan(String operation, String user) {
+        List<String> salts =
+                cluster.image().access().credentials(user).values().stream()
+                        .map(credential -> credential.salt())
+                        .sorted()
+                        .toList();
+        return new Plan(
+                operation,
+                List.of(Plan.target("user_name", user, "exists", !salts.isEmpty())),
+                salts.toString());
     }
 }

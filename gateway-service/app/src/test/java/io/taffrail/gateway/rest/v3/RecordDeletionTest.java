@@ -56,7 +56,9 @@ class RecordDeletionTest {
         assertStartsAt("{\"before\":\"1h\"}", 0);
         assertStartsAt("{\"before\":\"shortened:0=1\"}", 1);
         assertStartsAt("{\"before\":2,\"partitions\":[0]}", 2);
-        assertStartsAt("{\"before\":\"@4102444800000\"}", 5);
+        assertThat(delete("shortened", "", "{\"before\":\"@4102444800000\"}").body())
+                .contains("is in the future");
+        assertStartsAt("{\"before\":\"@" + (System.currentTimeMillis() + 30_000) + "\"}", 5);
     }
 
     private static void assertStartsAt(String body, long offset) throws Exception {
@@ -97,7 +99,7 @@ class RecordDeletionTest {
         assertThat(delete("named", "", "{\"before\":\"soon\"}").body())
                 .contains("'soon' is not a valid position");
         assertThat(delete("named", "", "{\"before\":\"other:0=1\"}").body())
-                .contains("before names a partition of topic other");
+                .contains("names a partition of topic other");
         assertThat(delete("named", "?dryrun=true", "{\"before\":\"latest\"}").body())
                 .contains("Unknown query parameter dryrun");
         assertThat(startOf("named")).contains("\"earliest_offset\":0");

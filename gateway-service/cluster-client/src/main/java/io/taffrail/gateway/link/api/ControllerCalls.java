@@ -2,6 +2,7 @@ package io.taffrail.gateway.link.api;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
+import io.taffrail.protocol.wire.ValidateOnly;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -16,6 +17,11 @@ final class ControllerCalls {
 
     ControllerCalls(NodeRequests requests) {
         this.requests = requests;
+    }
+
+    /** Whether every controller knows {@link ValidateOnly}. */
+    boolean canValidate() {
+        return ValidateOnly.isSupported(requests.image());
     }
 
     long nodeEpoch() {

@@ -167,7 +167,7 @@ final class WireAccess implements AccessAdmin {
 
     @Override
     public CompletableFuture<Answer<Done>> setQuotas(
-            QuotaEntity entity, Map<String, @Nullable Double> values) {
+            QuotaEntity entity, Map<String, @Nullable Double> values, boolean validateOnly) {
         var operations = new ArrayList<OpData>();
         values.forEach((key, value) ->
                 operations.add(
@@ -180,7 +180,9 @@ final class WireAccess implements AccessAdmin {
                         .setEntity(QuotaMessages.altering(entity))
                         .setOps(operations);
         return controller.send(
-                new AlterClientQuotasRequestData().setEntries(List.of(entry)),
+                new AlterClientQuotasRequestData()
+                        .setEntries(List.of(entry))
+                        .setValidateOnly(validateOnly),
                 AlterClientQuotasResponseData.class,
                 response -> {
                     var result = response.entries().getFirst();

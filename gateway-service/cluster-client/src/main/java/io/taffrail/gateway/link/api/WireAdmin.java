@@ -3,8 +3,11 @@ package io.taffrail.gateway.link.api;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.wire.ValidateOnly;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AllocateProducerIdsRequestData;
 import org.apache.kafka.common.message.AllocateProducerIdsResponseData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -81,16 +84,24 @@ public final class WireAdmin implements ClusterAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> deleteTopic(String topic) {
-        var state = new DeleteTopicsRequestData.DeleteTopicState().setName(topic);
-        return controller.send(
+    public CompletableFuture<Answer<Done>> deleteTopic(TopicImage topic, boolean validateOnly) {
+        if (validateOnly && !controller.canValidate()) {
+            return CompletableFuture.completedFuture(Answer.of(Done.DONE));
+        }
+        var id =
+                new Uuid(topic.id().getMostSignificantBits(), topic.id().getLeastSignificantBits());
+        var state = new DeleteTopicsRequestData.DeleteTopicState().setTopicId(id);
+        var request =
                 new DeleteTopicsRequestData()
                         .setTimeoutMs(ControllerCalls.TIMEOUT_MS)
-                        .setTopics(List.of(state)),
+                        .setTopics(List.of(state));
+        return controller.send(
+                ValidateOnly.in(request, validateOnly),
                 DeleteTopicsResponseData.class,
                 response -> {
                     var result = response.responses().iterator().next();
-                    return ControllerCalls.done(result.errorCode(), result.errorMessage(), topic);
+                    return ControllerCalls.done(
+                            result.errorCode(), result.errorMessage(), topic.name());
                 });
     }
 

@@ -6,6 +6,8 @@ import io.taffrail.gateway.link.ClusterOperations;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.protocol.wire.ValidateOnly;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +44,11 @@ public final class WireOperations implements ClusterOperations {
     }
 
     @Override
-    public CompletableFuture<Answer<List<Outcome>>> reassign(List<Move> moves, boolean mayResize) {
+    public CompletableFuture<Answer<List<Outcome>>> reassign(
+            List<Move> moves, boolean mayResize, boolean validateOnly) {
+        if (validateOnly && !controller.canValidate()) {
+            return unvalidated(moves.stream().map(Move::partition).toList());
+        }
         Map<String, ReassignableTopic> topics = new LinkedHashMap<>();
         for (Move move : moves) {
             TopicPartition partition = move.partition();
@@ -59,7 +65,7 @@ public final class WireOperations implements ClusterOperations {
                         .setAllowReplicationFactorChange(mayResize)
                         .setTopics(List.copyOf(topics.values()));
         return controller.send(
-                request,
+                ValidateOnly.in(request, validateOnly),
                 AlterPartitionReassignmentsResponseData.class,
                 response ->
                         Refusals.isError(response.errorCode())
@@ -68,6 +74,19 @@ public final class WireOperations implements ClusterOperations {
                                         response.errorMessage(),
                                         "reassigning partitions")
                                 : Answer.of(outcomes(response)));
+    }
+
+    /** During an upgrade, a dry run lacks the controller's checks. */
+    private static CompletableFuture<Answer<List<Outcome>>> unvalidated(
+            @Nullable List<TopicPartition> partitions) {
+        return CompletableFuture.completedFuture(
+                partitions == null
+                        ? Answer.refused(
+                                Rejection.UNSUPPORTED_VERSION,
+                                "A plan for all partitions requires %s level %d. List the partitions, or raise the level."
+                                        .formatted(RulesLevels.FEATURE, RulesLevels.VALIDATE_ONLY))
+                        : Answer.of(
+                                partitions.stream().map(each -> new Outcome(each, null)).toList()));
     }
 
     private static List<Outcome> outcomes(AlterPartitionReassignmentsResponseData response) {
@@ -87,7 +106,10 @@ public final class WireOperations implements ClusterOperations {
 
     @Override
     public CompletableFuture<Answer<List<Outcome>>> electLeaders(
-            boolean unclean, @Nullable List<TopicPartition> partitions) {
+            boolean unclean, @Nullable List<TopicPartition> partitions, boolean validateOnly) {
+        if (validateOnly && !controller.canValidate()) {
+            return unvalidated(partitions);
+        }
         var request =
                 new ElectLeadersRequestData()
                         .setElectionType(unclean ? UNCLEAN : PREFERRED)
@@ -105,7 +127,7 @@ public final class WireOperations implements ClusterOperations {
             }
         }
         return controller.send(
-                request,
+                ValidateOnly.in(request, validateOnly),
                 ElectLeadersResponseData.class,
                 response ->
                         Refusals.isError(response.errorCode())

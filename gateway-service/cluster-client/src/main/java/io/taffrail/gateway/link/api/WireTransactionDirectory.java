@@ -11,6 +11,7 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.api.CoordinatorShards;
 import io.taffrail.protocol.api.Listeners;
+import io.taffrail.protocol.wire.AbortTarget;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -200,14 +201,21 @@ final class WireTransactionDirectory implements TransactionDirectory {
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> abort(String id) {
+    public CompletableFuture<Answer<Done>> abort(Description transaction) {
+        String id = transaction.id();
+        var target =
+                new AbortTarget(
+                        transaction.producerId(),
+                        (short) transaction.producerEpoch(),
+                        transaction.startMs());
         return coordinators.ask(
                 coordinator(id),
                 "transactional id " + id,
                 LANE,
-                new InitProducerIdRequestData()
-                        .setTransactionalId(id)
-                        .setTransactionTimeoutMs(TIMEOUT_MS),
+                target.in(
+                        new InitProducerIdRequestData()
+                                .setTransactionalId(id)
+                                .setTransactionTimeoutMs(TIMEOUT_MS)),
                 InitProducerIdResponseData.class,
                 response ->
                         Refusals.isError(response.errorCode())

@@ -7,6 +7,7 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
+import io.taffrail.protocol.wire.AbortTarget;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
@@ -67,7 +68,13 @@ final class InitProducerIdHandler implements ApiHandler {
                 request.producerId() == NONE
                         ? null
                         : new ProducerIdentity(request.producerId(), request.producerEpoch());
-        return ids.ask(free -> new Begin(id, request.transactionTimeoutMs(), expected, free));
+        return ids.ask(free ->
+                new Begin(
+                        id,
+                        request.transactionTimeoutMs(),
+                        expected,
+                        free,
+                        AbortTarget.of(request)));
     }
 
     /** A producer without a transactional id asks again only for what Kafka says then. */

@@ -4,6 +4,7 @@ import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Begin;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.protocol.wire.AbortTarget;
 import org.jspecify.annotations.Nullable;
 
 /** Who may produce under a transactional id: the one who asked last. A pure decision. */
@@ -22,6 +23,15 @@ sealed interface ProducerSuccession {
     record Refused(Rejected why) implements ProducerSuccession {}
 
     static ProducerSuccession of(Begin begin, @Nullable Transaction known, long nowMs) {
+        AbortTarget target = begin.onlyAborting();
+        if (target != null && !isAbortable(known, target)) {
+            return new Refused(
+                    new Rejected(
+                            Rejection.INVALID_TXN_STATE,
+                            "The transaction of "
+                                    + begin.transactionalId()
+                                    + " to abort has already ended."));
+        }
         if (known == null) {
             return newProducer(begin, Transaction.NONE, nowMs);
         }
@@ -47,6 +57,16 @@ sealed interface ProducerSuccession {
         }
         // The previous id lets its holder repeat the request, which a replaced producer must not.
         return newProducer(begin, expected == null ? Transaction.NONE : known.producerId(), nowMs);
+    }
+
+    /** The request is decided again after its abort, which has raised the epoch. */
+    private static boolean isAbortable(@Nullable Transaction known, AbortTarget target) {
+        return known != null
+                && known.startMs() == target.startMs()
+                && !known.status().isCommitted()
+                && (known.status() != TransactionStatus.ONGOING
+                        || known.isOf(
+                                new ProducerIdentity(target.producerId(), target.producerEpoch())));
     }
 
     private static ProducerSuccession newProducer(Begin begin, long previousId, long nowMs) {

@@ -3,6 +3,7 @@ package io.taffrail.gateway.coordinator.transaction;
 import io.taffrail.gateway.coordinator.ShardRequest;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.protocol.wire.AbortTarget;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,13 +21,24 @@ public sealed interface TransactionRequest<R> extends ShardRequest<R> {
      *
      * @param expected who the sender was until now, or null for a new one
      * @param newProducerId a free id, or null to be told when one is needed
+     * @param onlyAborting the one transaction that an administrator wants to abort, or null
      */
     record Begin(
             String transactionalId,
             int timeoutMs,
             @Nullable ProducerIdentity expected,
-            @Nullable Long newProducerId)
-            implements InTurn<Identified> {}
+            @Nullable Long newProducerId,
+            @Nullable AbortTarget onlyAborting)
+            implements InTurn<Identified> {
+
+        public Begin(
+                String transactionalId,
+                int timeoutMs,
+                @Nullable ProducerIdentity expected,
+                @Nullable Long newProducerId) {
+            this(transactionalId, timeoutMs, expected, newProducerId, null);
+        }
+    }
 
     /** Makes partitions a part of the transaction, which begins with the first. */
     record Add(String transactionalId, ProducerIdentity producer, List<TopicPartition> partitions)

@@ -1,7 +1,9 @@
 package io.taffrail.gateway.dashboard.connect;
 
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.plan.Plan;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -106,7 +108,7 @@ public final class ConnectClusters implements AutoCloseable {
     /**
      * @throws ProblemException when there is no such cluster, or it refuses
      */
-    public void change(int cluster, String connector, Change change) {
+    public void change(int cluster, String connector, Change change, PlanRequest request) {
         if (cluster < 0 || cluster >= addresses.size()) {
             throw new ProblemException(
                     Problem.notFound(
@@ -118,6 +120,23 @@ public final class ConnectClusters implements AutoCloseable {
         ConnectAddress address = addresses.get(cluster);
         String name = URLEncoder.encode(connector, StandardCharsets.UTF_8).replace("+", "%20");
         try {
+            request.confirm(() -> {
+                // The hash of the configuration reveals a connector that was replaced.
+                JsonNode config = send(address, "GET", "/connectors/" + name + "/config").join();
+                var settings = new TreeMap<String, JsonNode>();
+                config.properties().forEach(each -> settings.put(each.getKey(), each.getValue()));
+                return new Plan(
+                        "change_connector",
+                        List.of(
+                                Plan.target(
+                                        "address",
+                                        address.url(),
+                                        "connector",
+                                        connector,
+                                        "change",
+                                        change)),
+                        settings.toString());
+            });
             send(address, change.method, "/connectors/" + name + change.path).join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof ProblemException refused

@@ -5,6 +5,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.dashboard.connect.ConnectClusters;
 import io.taffrail.gateway.dashboard.connect.ConnectClusters.Change;
 import io.taffrail.gateway.dashboard.connect.ConnectClusters.ConnectCluster;
+import io.taffrail.gateway.http.PlanRequest;
 import java.util.List;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -45,6 +46,6 @@ public final class ConnectorsController {
                     int cluster,
             @RequestParam String connector,
             @RequestParam Change change) {
-        clusters.change(cluster, connector, change);
+        clusters.change(cluster, connector, change, PlanRequest.ofThread());
     }
 }

@@ -1,6 +1,7 @@
 package io.taffrail.gateway.dashboard.rest;
 
 import io.taffrail.gateway.dashboard.Channel.BadChannel;
+import io.taffrail.gateway.http.DryRunResult;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -23,6 +24,11 @@ import org.springframework.web.method.annotation.MethodArgumentTypeMismatchExcep
 public final class DashboardFailures {
 
     private static final Logger LOG = LoggerFactory.getLogger(DashboardFailures.class);
+
+    @ExceptionHandler
+    ResponseEntity<?> onDryRun(DryRunResult result) {
+        return result.toResponse();
+    }
 
     @ExceptionHandler
     ResponseEntity<?> onProblem(ProblemException failure, HttpServletRequest request) {

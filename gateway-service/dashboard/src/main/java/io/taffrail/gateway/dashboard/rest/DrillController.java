@@ -4,10 +4,12 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.canary.DrillReport;
 import io.taffrail.gateway.canary.LeaderDrill;
 import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterForUsers;
+import io.taffrail.plan.Plan;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -29,7 +31,19 @@ public final class DrillController {
     /** Moves the leader of the canary's partition, and measures for how long no record arrives. */
     @PostMapping("/canary/drill")
     DrillReport drill() throws InterruptedException {
-        return switch (drill.run(cluster.operations(HttpCall.callerOfThread().now()))) {
+        PlanRequest request = PlanRequest.ofThread();
+        Answer<DrillReport> report =
+                drill.run(
+                        cluster.operations(HttpCall.callerOfThread().now()),
+                        (from, to) ->
+                                request.confirm(() ->
+                                        Plan.of(
+                                                "move_canary_leader",
+                                                "from_broker_id",
+                                                from,
+                                                "to_broker_id",
+                                                to)));
+        return switch (report) {
             case Answer.Given<DrillReport> given -> given.value();
             case Answer.Refused<DrillReport> refused ->
                     throw new ProblemException(Problem.of(refused.rejected()));

@@ -3,6 +3,7 @@ package io.taffrail.gateway.registry.rest;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.registry.Registry;
 import io.taffrail.kernel.access.Operation;
+import io.taffrail.plan.Plan;
 import io.taffrail.schema.rules.Deletions;
 import io.taffrail.schema.rules.SchemaLookup;
 import java.util.List;
@@ -30,6 +31,11 @@ final class ContextsEndpoint {
     JsonNode delete(HttpCall call, String context) {
         new Scoped(call, context, List.of()).allow("DELETE");
         RegistryRights.require(call, Operation.ALTER, null);
-        return StringNode.valueOf(registry.change(Deletions.context(context)));
+        return StringNode.valueOf(
+                PlannedChange.apply(
+                        registry,
+                        call,
+                        Deletions.context(context),
+                        (_, deleted) -> Plan.of("delete_context", "context", deleted)));
     }
 }

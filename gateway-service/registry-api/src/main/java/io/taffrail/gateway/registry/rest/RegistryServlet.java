@@ -1,6 +1,7 @@
 package io.taffrail.gateway.registry.rest;
 
 import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.http.DryRunResult;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
@@ -60,6 +61,8 @@ public final class RegistryServlet extends HttpServlet {
             var call = new HttpCall(request, response);
             RegistryRights.requireUser(call.caller());
             send(call, 200, routes.answer(call));
+        } catch (DryRunResult result) {
+            new HttpCall(request, response).json(200, result.toJson());
         } catch (Refusal refusal) {
             fail(request, response, refusal.code(), String.valueOf(refusal.getMessage()));
         } catch (ProblemException e) {

@@ -1,7 +1,9 @@
 package io.taffrail.gateway.registry.rest;
 
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.registry.Registry;
 import io.taffrail.kernel.access.Operation;
+import io.taffrail.plan.Plan;
 import io.taffrail.schema.Compatibility;
 import io.taffrail.schema.ConfigJson;
 import io.taffrail.schema.Mode;
@@ -37,11 +39,33 @@ final class SettingsEndpoint {
         }
         RegistryRights.require(request.call(), Operation.ALTER_CONFIGS, subject);
         if (request.isMethod("DELETE")) {
-            return json(registry.change(SettingChanges.withoutConfig(subject)));
+            return json(
+                    PlannedChange.apply(
+                            registry,
+                            request.call(),
+                            SettingChanges.withoutConfig(subject),
+                            (image, _) -> configPlan(image, subject, null)));
         }
         SubjectConfig wanted = requests.config(request.call());
-        registry.change(SettingChanges.config(subject, wanted));
+        PlannedChange.apply(
+                registry,
+                request.call(),
+                SettingChanges.config(subject, wanted),
+                (image, after) -> configPlan(image, subject, after));
         return echo(wanted);
+    }
+
+    private static Plan configPlan(
+            RegistryImage image, @Nullable String subject, @Nullable SubjectConfig after) {
+        SubjectConfig before = image.config(subject);
+        return Plan.of(
+                "alter_schema_config",
+                "subject",
+                subject,
+                "before",
+                before == null ? null : json(before),
+                "after",
+                after == null ? null : json(after));
     }
 
     private static void requireShort(Scoped request) {
@@ -91,7 +115,12 @@ final class SettingsEndpoint {
         }
         RegistryRights.require(request.call(), Operation.ALTER_CONFIGS, subject);
         if (request.isMethod("DELETE")) {
-            return json(registry.change(SettingChanges.withoutMode(subject)));
+            return json(
+                    PlannedChange.apply(
+                            registry,
+                            request.call(),
+                            SettingChanges.withoutMode(subject),
+                            (image, _) -> modePlan(image, subject, null)));
         }
         String name = requests.member(request.call(), "mode");
         Mode wanted = Mode.parse(name);
@@ -101,9 +130,25 @@ final class SettingsEndpoint {
         if (subject != null && !Subject.parse(subject).name().isEmpty()) {
             requireValid(subject);
         }
+        boolean isForced = PlanRequest.flag(request.call().request(), "force");
         return json(
-                registry.change(
-                        SettingChanges.mode(subject, wanted, request.call().flag("force"))));
+                PlannedChange.apply(
+                        registry,
+                        request.call(),
+                        SettingChanges.mode(subject, wanted, isForced),
+                        (image, after) -> modePlan(image, subject, after)));
+    }
+
+    private static Plan modePlan(
+            RegistryImage image, @Nullable String subject, @Nullable Mode after) {
+        return Plan.of(
+                "alter_schema_mode",
+                "subject",
+                subject,
+                "before",
+                image.mode(subject),
+                "after",
+                after);
     }
 
     private static void requireValid(String subject) {

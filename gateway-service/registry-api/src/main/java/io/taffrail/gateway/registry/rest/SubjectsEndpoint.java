@@ -1,8 +1,10 @@
 package io.taffrail.gateway.registry.rest;
 
 import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.registry.Registry;
 import io.taffrail.kernel.access.Operation;
+import io.taffrail.plan.Plan;
 import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.Subject;
@@ -93,9 +95,32 @@ final class SubjectsEndpoint {
     private JsonNode deleteSubject(Scoped request) {
         String subject = request.subject(1, registry.current()).text();
         RegistryRights.require(request.call(), Operation.DELETE, subject);
-        List<Integer> deleted =
-                registry.change(Deletions.subject(subject, request.call().flag("permanent")));
-        return numbers(deleted);
+        boolean isPermanent = PlanRequest.flag(request.call().request(), "permanent");
+        return numbers(
+                PlannedChange.apply(
+                        registry,
+                        request.call(),
+                        Deletions.subject(subject, isPermanent),
+                        (image, versions) -> deletion(image, subject, versions, isPermanent)));
+    }
+
+    private static Plan deletion(
+            RegistryImage image, String subject, List<Integer> versions, boolean isPermanent) {
+        return new Plan(
+                "delete_schemas",
+                image.versions(subject).values().stream()
+                        .filter(each -> versions.contains(each.version()))
+                        .map(each ->
+                                Plan.target(
+                                        "subject",
+                                        subject,
+                                        "version",
+                                        each.version(),
+                                        "id",
+                                        each.id(),
+                                        "permanent",
+                                        isPermanent))
+                        .toList());
     }
 
     private static ArrayNode numbers(List<Integer> numbers) {
@@ -147,9 +172,14 @@ final class SubjectsEndpoint {
         }
         String subject = request.subject(1, registry.current()).text();
         RegistryRights.require(request.call(), Operation.DELETE, subject);
+        boolean isPermanent = PlanRequest.flag(request.call().request(), "permanent");
         return IntNode.valueOf(
-                registry.change(
-                        Deletions.version(subject, version, request.call().flag("permanent"))));
+                PlannedChange.apply(
+                        registry,
+                        request.call(),
+                        Deletions.version(subject, version, isPermanent),
+                        (image, deleted) ->
+                                deletion(image, subject, List.of(deleted), isPermanent)));
     }
 
     private RegisteredSchema find(Scoped request, @Nullable Integer version, boolean isDeletedToo) {

@@ -1,0 +1,50 @@
+package io.taffrail.plan;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+/**
+ * What a plan reads from a cluster. Each method returns a value for every requested partition, or
+ * throws the caller's own exception: a plan never guesses an offset.
+ */
+public interface ClusterView {
+
+    /** An existing topic. */
+    record Topic(String name, UUID id, int partitionCount) {
+
+        public List<Partition> partitions() {
+            return IntStream.range(0, partitionCount)
+                    .mapToObj(number -> new Partition(name, number))
+                    .toList();
+        }
+
+        /**
+         * @throws PlanException if the topic has no such partition
+         */
+        public Partition partition(int number) {
+            if (number < 0 || number >= partitionCount) {
+                throw new PlanException(
+                        PlanException.Kind.NOT_FOUND,
+                        "Topic %s has no partition %d. Use a partition from 0 to %d."
+                                .formatted(name, number, partitionCount - 1));
+            }
+            return new Partition(name, number);
+        }
+    }
+
+    /** Throws if the topic does not exist. */
+    Topic topic(String name);
+
+    /** The group's committed offsets in topics that exist. */
+    Map<Partition, Long> committed(String group);
+
+    Map<Partition, Long> startOffsets(Collection<Partition> partitions);
+
+    Map<Partition, Long> endOffsets(Collection<Partition> partitions);
+
+    /** The first offset with this timestamp or a later one; the end offset if there is none. */
+    Map<Partition, Long> offsetsAt(Collection<Partition> partitions, long timestampMs);
+}

@@ -1,0 +1,16 @@
+package io.taffrail.plan;
+
+/** A partition of a topic, ordered by topic name and then by number. */
+public record Partition(String topic, int number) implements Comparable<Partition> {
+
+    @Override
+    public int compareTo(Partition other) {
+        int byTopic = topic.compareTo(other.topic);
+        return byTopic != 0 ? byTopic : Integer.compare(number, other.number);
+    }
+
+    @Override
+    public String toString() {
+        return topic + "-" + number;
+    }
+}

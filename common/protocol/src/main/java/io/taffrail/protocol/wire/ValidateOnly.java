@@ -1,0 +1,35 @@
+package io.taffrail.protocol.wire;
+
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
+import org.apache.kafka.common.protocol.Message;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+
+/**
+ * A tagged field of our own for DeleteTopics, AlterPartitionReassignments and ElectLeaders, which
+ * Kafka defines without a validate-only flag: the controller decides the request and discards the
+ * result. An older controller would ignore the tag and apply the request, so it may be sent only
+ * from {@link RulesLevels#VALIDATE_ONLY} on.
+ */
+public final class ValidateOnly {
+
+    /** Far from the numbers that Kafka gives to its own fields. */
+    private static final int TAG = 10_000;
+
+    private ValidateOnly() {}
+
+    public static boolean isSupported(MetadataImage image) {
+        return image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.VALIDATE_ONLY;
+    }
+
+    public static <M extends Message> M in(M request, boolean validateOnly) {
+        if (validateOnly) {
+            request.unknownTaggedFields().add(new RawTaggedField(TAG, new byte[0]));
+        }
+        return request;
+    }
+
+    public static boolean isIn(Message request) {
+        return request.unknownTaggedFields().stream().anyMatch(field -> field.tag() == TAG);
+    }
+}

@@ -1,0 +1,209 @@
+package io.taffrail.gateway.app.routes;
+
+import io.swagger.v3.oas.models.OpenAPI;
+import io.swagger.v3.oas.models.Operation;
+import io.swagger.v3.oas.models.PathItem;
+import io.swagger.v3.oas.models.media.BooleanSchema;
+import io.swagger.v3.oas.models.media.Schema;
+import io.swagger.v3.oas.models.media.StringSchema;
+import io.swagger.v3.oas.models.parameters.Parameter;
+import io.taffrail.gateway.app.routes.RouteTable.Route;
+import io.taffrail.gateway.http.PlanRequest;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.http.ProxyErrors;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.server.PathContainer;
+import org.springframework.web.util.pattern.PathPattern;
+import org.springframework.web.util.pattern.PathPatternParser;
+
+/**
+ * The routes that delete or overwrite something, with their query parameters. Each supports {@link
+ * PlanRequest}. This filter rejects any other parameter there, because a misspelled one would widen
+ * or apply the change. It also rejects a dry run of any other write, which would be applied.
+ */
+public final class DestructiveRoutes extends HttpFilter {
+
+    private static final long serialVersionUID = 1L;
+
+    /** Confluent's registry clients send {@code recursive}, which has no effect here. */
+    private static final String ROUTES =
+            """
+            DELETE /topics/{topic}/records key key_format partition timestamp acks async keep_content_type
+            DELETE /topics/{topic}/table/{key} key_format timestamp keep_content_type
+            DELETE /subjects/{subject} permanent
+            DELETE /subjects/{subject}/versions/{version} permanent
+            PUT    /config
+            DELETE /config
+            PUT    /config/{subject}
+            DELETE /config/{subject}
+            PUT    /mode force
+            DELETE /mode recursive
+            PUT    /mode/{subject} force
+            DELETE /mode/{subject} recursive
+            DELETE /contexts/{context}
+            DELETE /v3/clusters/{cluster}/acls resource_type resource_name pattern_type principal host operation permission
+            PUT    /v3/clusters/{cluster}/users/{user}
+            DELETE /v3/clusters/{cluster}/users/{user}
+            DELETE /v3/clusters/{cluster}/api-keys/{id}
+            POST   /v3/clusters/{cluster}/quotas:alter
+            DELETE /v3/clusters/{cluster}/brokers/{broker}
+            POST   /v3/clusters/{cluster}/brokers/{broker}/drain
+            DELETE /v3/clusters/{cluster}/brokers/{broker}/drain
+            PUT    /v3/clusters/{cluster}/brokers/{broker}/configs/{name}
+            DELETE /v3/clusters/{cluster}/brokers/{broker}/configs/{name}
+            POST   /v3/clusters/{cluster}/brokers/{broker}/configs:alter
+            PUT    /v3/clusters/{cluster}/broker-configs/{name}
+            DELETE /v3/clusters/{cluster}/broker-configs/{name}
+            POST   /v3/clusters/{cluster}/broker-configs:alter
+            POST   /v3/clusters/{cluster}/leader-elections
+            POST   /v3/clusters/{cluster}/stray-logs:adopt
+            POST   /v3/clusters/{cluster}/stray-logs:remove
+            DELETE /v3/clusters/{cluster}/quorum/voters/{controller}
+            PATCH  /v3/clusters/{cluster}/topics/{topic}
+            DELETE /v3/clusters/{cluster}/topics/{topic}
+            POST   /v3/clusters/{cluster}/topics/-/configs:alter
+            POST   /v3/clusters/{cluster}/topics/{topic}/configs:alter
+            PUT    /v3/clusters/{cluster}/topics/{topic}/configs/{name}
+            DELETE /v3/clusters/{cluster}/topics/{topic}/configs/{name}
+            POST   /v3/clusters/{cluster}/topics/{topic}/records:delete
+            POST   /v3/clusters/{cluster}/topics/-/partitions/-/reassignment
+            PUT    /v3/clusters/{cluster}/topics/{topic}/partitions/{partition}/reassignment
+            DELETE /v3/clusters/{cluster}/topics/{topic}/partitions/{partition}/reassignment
+            DELETE /v3/clusters/{cluster}/topics/{topic}/partitions/{partition}/transactions/{producer}
+            DELETE /v3/clusters/{cluster}/transactions/{transaction}
+            PUT    /v3/clusters/{cluster}/topic-definitions
+            PUT    /v3/clusters/{cluster}/topic-definitions/{topic}
+            DELETE /v3/clusters/{cluster}/consumer-groups/{group}
+            POST   /v3/clusters/{cluster}/consumer-groups/{group}/offsets:reset
+            DELETE /v3/clusters/{cluster}/consumer-groups/{group}/offsets/{topic}
+            DELETE /v3/clusters/{cluster}/consumer-groups/{group}/offsets/{topic}/partitions/{partition}
+            POST   /ui/v1/canary/drill
+            POST   /ui/v1/connectors/{cluster} connector change
+            """;
+
+    private static final Set<String> WRITES = Set.of("POST", "PUT", "PATCH", "DELETE");
+    private static final List<String> PLAN_PARAMETERS =
+            List.of(PlanRequest.DRY_RUN, PlanRequest.PLAN_ID);
+
+    /** Also matches the spellings that users try, such as {@code dryRun}. */
+    private static final Pattern PLAN_PARAMETER = Pattern.compile("(?i)dry[-_]?run|plan[-_]?id");
+
+    /** The registry's routes are also served below a context. */
+    private static final Pattern CONTEXT = Pattern.compile("^/contexts/[^/]+(?=/.)");
+
+    private record Entry(Route route, PathPattern path, List<String> parameters) {}
+
+    private static final List<Entry> ENTRIES =
+            ROUTES.lines().map(DestructiveRoutes::entry).toList();
+
+    private static Entry entry(String line) {
+        List<String> words = List.of(line.split(" +"));
+        return new Entry(
+                new Route(words.get(0), words.get(1)),
+                PathPatternParser.defaultInstance.parse(words.get(1)),
+                Stream.concat(PLAN_PARAMETERS.stream(), words.stream().skip(2)).toList());
+    }
+
+    public static List<Route> all() {
+        return ENTRIES.stream().map(Entry::route).toList();
+    }
+
+    @Override
+    protected void doFilter(
+            HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        if (request.getQueryString() != null && WRITES.contains(request.getMethod())) {
+            try {
+                check(request);
+            } catch (ProblemException e) {
+                ProxyErrors.answerByPath(request, response, e.problem());
+                return;
+            }
+        }
+        chain.doFilter(request, response);
+    }
+
+    private static void check(HttpServletRequest request) {
+        Entry entry = find(request.getMethod(), request.getRequestURI());
+        Set<String> seen = new HashSet<>();
+        for (String name : PlanRequest.parameterNames(request)) {
+            if (entry == null && PLAN_PARAMETER.matcher(name).matches()) {
+                throw rejected(
+                        "%s %s does not support %s. Nothing was changed.",
+                        request.getMethod(), request.getRequestURI(), name);
+            }
+            if (entry != null && !entry.parameters().contains(name)) {
+                throw rejected(
+                        "Unknown query parameter %s. This route accepts %s.",
+                        name, String.join(", ", entry.parameters()));
+            }
+            if (entry != null && !seen.add(name)) {
+                throw rejected("The query parameter %s is repeated. Specify it once.", name);
+            }
+        }
+    }
+
+    private static ProblemException rejected(String format, Object... values) {
+        return new ProblemException(Problem.badRequest(format.formatted(values)));
+    }
+
+    private static @Nullable Entry find(String method, String uri) {
+        // Produce requests are frequent, and none is destructive.
+        if (method.equals("POST") && uri.startsWith("/topics/")) {
+            return null;
+        }
+        String trimmed = uri.endsWith("/") ? uri.substring(0, uri.length() - 1) : uri;
+        PathContainer path;
+        try {
+            path = PathContainer.parsePath(CONTEXT.matcher(trimmed).replaceFirst(""));
+        } catch (IllegalArgumentException e) {
+            throw rejected("The path %s has an invalid percent-encoding.", uri);
+        }
+        return ENTRIES.stream()
+                .filter(entry ->
+                        entry.route().method().equals(method) && entry.path().matches(path))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Adds the plan parameters to the OpenAPI description of each route. */
+    public static void describe(OpenAPI api) {
+        for (Route route : all()) {
+            PathItem path = api.getPaths().get(route.pattern());
+            Operation operation =
+                    path == null
+                            ? null
+                            : path.readOperationsMap()
+                                    .get(PathItem.HttpMethod.valueOf(route.method()));
+            if (operation != null) {
+                operation
+                        .addParametersItem(
+                                query(
+                                        PlanRequest.DRY_RUN,
+                                        new BooleanSchema(),
+                                        "Validate the request and return its plan, with a plan_id, without applying it."))
+                        .addParametersItem(
+                                query(
+                                        PlanRequest.PLAN_ID,
+                                        new StringSchema(),
+                                        "Apply exactly the plan of this dry run. Fails with 409 if the target has changed."));
+            }
+        }
+    }
+
+    private static Parameter query(String name, Schema<?> schema, String description) {
+        return new Parameter().in("query").name(name).schema(schema).description(description);
+    }
+}
