@@ -47,7 +47,7 @@ export const PAGES = {
     act: async (page) => {
       const text = page.getByLabel("Schema", { exact: true });
       await text.fill((await text.inputValue()).replace('"fields": [', '"fields": [{"name": "total", "type": "double"},'));
-      await page.getByText("It would be refused").waitFor();
+      await page.getByText("The schema is incompatible").waitFor();
     },
   },
   "schema-invalid": {
@@ -57,7 +57,7 @@ export const PAGES = {
       await page.getByText("This is not a valid schema").waitFor();
     },
   },
-  "schema-infer": { path: "/schemas/shipping.events.v1-value?infer=true", act: (page) => page.getByText("It can be registered").waitFor() },
+  "schema-infer": { path: "/schemas/shipping.events.v1-value?infer=true", act: (page) => page.getByText("The schema can be registered").waitFor() },
   "schema-level": { path: "/schemas/payments-value", act: (page) => page.getByRole("button", { name: "Change compatibility" }).click() },
   "schema-delete": { path: "/schemas/orders-value", act: (page) => page.getByRole("button", { name: "Delete" }).click() },
   "topic-schema": { path: "/topics/orders/schema" },

@@ -101,18 +101,18 @@ try {
   await look("healthy", ...pages);
 
   await fillUp();
-  const refuses = new RegExp(`Broker ${full} refuses writes: the disk of .* is full.*since \\d\\d:\\d\\d.*${topic}.*Free some space`, "s");
+  const refuses = new RegExp(`Broker ${full} is rejecting writes: the disk of .* is full.*since \\d\\d:\\d\\d.*${topic}.*Free some space`, "s");
   await shows(overview, "[aria-label=Problems] li[data-level=bad]", refuses, "a full disk");
   await shows(overview, "h1", /^Critical: \d/, "a full disk in the heading");
 
   await run(option("kill"));
-  await shows(overview, "[aria-label=Problems] li", new RegExp(`Broker ${broker} is down.*since \\d\\d:\\d\\d.*one copy less.*Start the broker`, "s"), "a dead broker");
+  await shows(overview, "[aria-label=Problems] li", new RegExp(`Broker ${broker} is down.*since \\d\\d:\\d\\d.*one fewer replica.*Start the broker`, "s"), "a dead broker");
   await shows(overview, "main ol li", new RegExp(`Broker ${broker} went down.*; \\d+ partitions? moved`), "what happened");
   const details = overview.locator("main ol li", { hasText: `Broker ${broker} went down` }).getByRole("button", { name: "Details" });
   await details.click();
   await shows(overview, "main ol li[data-below=true]", /leader changed from broker/, "the details");
   const first = await overview.locator("[aria-label=Problems] li").first().innerText();
-  if (!first.includes("refuses writes")) faults.push(`the most harmful problem is not the first: ${first}`);
+  if (!first.includes("is rejecting writes")) faults.push(`the most harmful problem is not the first: ${first}`);
   await look("problems", ...pages);
   await overview.getByRole("link", { name: `Broker ${broker}`, exact: true }).first().click();
   await shows(overview, "main dl", /not measured/, "the page of the dead broker");

@@ -74,7 +74,7 @@ const PROMISES = {
     const page = await open(`${list}?from=10m`);
     await page.getByLabel("To time").fill("half past nine");
     await page.keyboard.press("Enter");
-    await seen(page, /“half past nine” is not a time: try \d{4}-/);
+    await seen(page, /“half past nine” is not a valid time. Try \d{4}-/);
     await page.getByRole("searchbox", { name: "Search records" }).fill("total=5");
     await page.keyboard.press("Enter");
     await page.getByRole("alert").filter({ hasText: "write /total=5" }).waitFor();
@@ -128,7 +128,7 @@ const PROMISES = {
     await page.getByRole("button", { name: /^Show all/ }).click();
     await value.getByText(`a thing with the number ${LARGE_ITEMS - 1}`).waitFor({ state: "attached" });
     await page.reload();
-    await seen(page, "This is the beginning.");
+    await seen(page, "Only the beginning is shown.");
   },
   "a record is produced with headers to a partition, and a tombstone": async (open) => {
     const page = await open(list, { theme: "dark" });

@@ -44,7 +44,7 @@ const STEPS = {
   },
   "a wrong password is refused in words": async () => {
     await signIn({ ...admin, password: "guess" });
-    await page.getByRole("alert").getByText("The user or the password is wrong.").waitFor();
+    await page.getByRole("alert").getByText("Incorrect user name or password.").waitFor();
   },
   "the right one opens the page that was asked for": async () => {
     await signIn(admin);
@@ -63,9 +63,9 @@ const STEPS = {
   "and may read some topics": async () => {
     await button("Add ACL").click();
     await dialog().getByLabel("Name", { exact: true }).fill("ord");
-    await dialog().getByRole("button", { name: "all names that begin so" }).click();
+    await dialog().getByRole("button", { name: "Prefixed" }).click();
     await dialog().getByRole("button", { name: "Add ACL" }).click();
-    await page.getByText("topics that begin with ord").waitFor();
+    await page.getByText("topics with prefix ord").waitFor();
   },
   "the page says why": async () => {
     await page.getByLabel("Name", { exact: true }).fill("orders");

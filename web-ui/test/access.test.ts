@@ -20,7 +20,7 @@ describe("an ACL", () => {
   it.each([
     [{}, "topic orders"],
     [{ resource_name: "*" }, "all topics"],
-    [{ pattern_type: "PREFIXED" as const }, "topics that begin with orders"],
+    [{ pattern_type: "PREFIXED" as const }, "topics with prefix orders"],
     [{ resource_type: "CLUSTER" as const, resource_name: "kafka-cluster" }, "the cluster"],
   ])("%j is about %s", (change, words) => expect(resourceWords(acl(change))).toBe(words));
 

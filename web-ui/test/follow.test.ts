@@ -80,8 +80,8 @@ describe("a record's way", () => {
     const third = (told: Journey) => stepsOf(told, { toldMs: null, acknowledgedMs: 3, arrivedMs: null, wasListening: true }).find(({ id }) => id === "replicated-3")!;
     const late = third(journey({ standing }));
     expect(third(journey({ standing: { ...standing, followers: { 3: null } } })).words).toContain("not replicated yet");
-    expect(third(journey({ standing: { ...standing, followers: {} } })).words).toBe("not observed: no answer from the leader");
-    expect(third(journey()).words).toBe("not observed: no answer from the leader");
+    expect(third(journey({ standing: { ...standing, followers: {} } })).words).toBe("not observed: no response from the leader");
+    expect(third(journey()).words).toBe("not observed: no response from the leader");
     expect(late.words).toBe("not replicated yet: the replica is out of sync");
     expect(spanWords(late.fromMs, late.toMs)).toBe("–");
     expect(tookMs(late, stepsOf(journey(), { toldMs: null, acknowledgedMs: 3, arrivedMs: null, wasListening: true }))).toBeNull();
@@ -112,16 +112,16 @@ describe("a record's way", () => {
   });
 
   it("says why it went to its partition", () => {
-    expect(placementWords(journey())).toBe("Partition 2 follows from the key: hash 1000004 modulo 3 partitions");
+    expect(placementWords(journey())).toBe("Partition 2 was chosen by the key: hash 1000004 modulo 3 partitions");
     expect(placementWords(journey({ placement: { why: "any", keyHash: null, partitions: 3 } }))).toContain("the record has no key");
   });
 
   it("says whom an acknowledgement waits for", () => {
     const standing = { leaderEpoch: 5, endOffset: "42", syncedOffset: "42", highWatermark: "40", followers: { 2: "40", 3: null } };
-    expect(waitingWords(journey({ standing }))).toBe("The leader, broker 1, has end offset 42. It waits for broker 2 (offset 40).");
+    expect(waitingWords(journey({ standing }))).toBe("The leader, broker 1, has end offset 42. It is waiting for broker 2 (offset 40).");
     expect(waitingWords(journey({ standing: { ...standing, followers: { 2: "42" } } }))).toContain("high watermark 40");
     expect(waitingWords(journey({ standing: { ...standing, highWatermark: "42" } }))).toContain("has not appended the record yet");
-    expect(waitingWords(journey({ standing: null }))).toBe("The leader, broker 1, does not answer.");
+    expect(waitingWords(journey({ standing: null }))).toBe("The leader, broker 1, is not responding.");
   });
 
   it("is a command that a shell takes as it is", () => {

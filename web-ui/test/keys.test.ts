@@ -27,7 +27,7 @@ describe("what a sample says", () => {
   it("is a heavy key, a key without an order, and a full partition", () => {
     expect(texts({ top: [share({ key: "hot", records: 40, partitions: [0, 1] })], partitionsById: { 0: part("0", "900"), 1: part("0", "50"), 2: part("0", "50") } })).toEqual([
       "One key has 40 % of the records: “hot”.",
-      "1 frequent key is in several partitions. Records of a key have no order across partitions: “hot”.",
+      "1 frequent key is in several partitions. Records are not ordered across partitions: “hot”.",
       "Partition 0 has 2.7 times the average number of records.",
     ]);
   });
@@ -41,7 +41,7 @@ describe("what a sample says", () => {
   it("says what was read and what ended it", () => {
     expect(sampleWords(sample())).toBe("100 records, the newest of 2 partitions, in proportion to their size");
     expect(sampleWords(sample({ whole: true, records: 1 }))).toBe("1 record, the whole topic");
-    expect(sampleWords(sample({ stopped: "time" }))).toContain("stopped at the limit of 2 s");
+    expect(sampleWords(sample({ stopped: "time" }))).toContain("stopped at the 2 s limit");
   });
 });
 

@@ -56,7 +56,7 @@ describe("an answer", () => {
 
   it("says how much there is", () => {
     expect(answerWords(ANSWER)).toBe("2 rows; 3 records read");
-    expect(answerWords({ ...ANSWER, more: true })).toBe("the first 2 rows, there are more; 3 records read");
+    expect(answerWords({ ...ANSWER, more: true })).toBe("the first 2 rows (truncated); 3 records read");
   });
 
   it("is a drawing when a plan was asked for", () => {

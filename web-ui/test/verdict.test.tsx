@@ -20,18 +20,18 @@ describe("the check of a schema", () => {
   it("has the reasons for people, as text", () => {
     const place = shown({ objections: ["the reader lacks <b>total</b>", "oldSchemaVersion: 3", "oldSchema: '\"int\"'", "compatibility: 'BACKWARD'"] });
     expect([...place.querySelectorAll("li")].map((reason) => reason.textContent)).toEqual(["the reader lacks <b>total</b>"]);
-    expect(place.textContent).toContain("it does not go with version 3");
+    expect(place.textContent).toContain("incompatible with version 3");
     expect(place.querySelector("b")).toBeNull();
   });
 
   it("tells a text that is no schema from a right that is missing", () => {
     const refused = (status: number) => shown({ error: new Refused({ title: "", status, detail: "why" }) }).textContent;
     expect(refused(422)).toContain("This is not a valid schema");
-    expect(refused(403)).toContain("It cannot be checked");
+    expect(refused(403)).toContain("could not be checked");
   });
 
   it("says that nothing was changed, and that nothing can be", () => {
     expect(shown({ known: 1 }).textContent).toContain("This is version 1");
-    expect(shown({ subject: { ...SUBJECT, mode: "READONLY" } }).textContent).toContain("its mode is READONLY");
+    expect(shown({ subject: { ...SUBJECT, mode: "READONLY" } }).textContent).toContain("mode is READONLY");
   });
 });

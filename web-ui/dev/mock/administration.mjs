@@ -2,15 +2,15 @@
 import { brokers, changed, partitionsOf, topic, topicNames } from "./world.mjs";
 
 const BROKER_SETTINGS = [
-  ["auto.create.topics.enable", "true", "BOOLEAN", "Whether a topic that a client asks for is created when it does not exist."],
-  ["broker.session.timeout.ms", "2000", "INT", "How many milliseconds a broker or gateway may be silent before its controller counts it as dead.", "start"],
-  ["default.replication.factor", "1", "INT", "How many replicas the partitions of a topic get that is created without a number."],
+  ["auto.create.topics.enable", "true", "BOOLEAN", "Whether to create a topic automatically when a client requests one that does not exist."],
+  ["broker.session.timeout.ms", "2000", "INT", "How long the controller waits for a heartbeat before it fences a broker or gateway, in milliseconds.", "start"],
+  ["default.replication.factor", "1", "INT", "The default replication factor for new topics."],
   ["log.local.retention.ms", "-2", "LONG", "The default of local.retention.ms."],
-  ["log.retention.ms", "604800000", "LONG", "The default of retention.ms: how many milliseconds a record is kept at least."],
-  ["log.segment.bytes", "1073741824", "INT", "The default of segment.bytes: at how many bytes a segment is closed and the next begun."],
-  ["num.io.threads", "8", "INT", "Taken from Kafka's files and tools; it has no effect, since the number of threads follows from the processors.", "unneeded"],
-  ["num.partitions", "1", "INT", "How many partitions a topic gets that is created without a number."],
-  ["replica.lag.time.max.ms", "10000", "LONG", "How long a follower may lack something that its leader has before it is no longer in sync."],
+  ["log.retention.ms", "604800000", "LONG", "The default of retention.ms: the minimum time to retain a record, in milliseconds."],
+  ["log.segment.bytes", "1073741824", "INT", "The default of segment.bytes: the size at which a new segment is rolled."],
+  ["num.io.threads", "8", "INT", "Accepted for compatibility with Kafka. It has no effect: the thread count depends on the number of CPUs.", "unneeded"],
+  ["num.partitions", "1", "INT", "The default number of partitions for new topics."],
+  ["replica.lag.time.max.ms", "10000", "LONG", "How long a follower can lag before it is removed from the in-sync replicas."],
 ];
 const given = new Map([["broker 3 log.retention.ms", "86400000"], ["all default.replication.factor", "3"]]);
 

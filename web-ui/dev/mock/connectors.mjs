@@ -22,7 +22,7 @@ const known = [
 export const connectors = () => ({
   clusters: [
     { id: 0, address: "http://connect:8083", problem: null, total: known.length, connectors: known },
-    { id: 1, address: "http://connect-lab:8083", problem: "no worker of Kafka Connect answers at http://connect-lab:8083: is it running, and can this gateway reach it?", total: 0, connectors: [] },
+    { id: 1, address: "http://connect-lab:8083", problem: "no Kafka Connect worker is responding at http://connect-lab:8083: check that it is running and that this gateway can reach it", total: 0, connectors: [] },
   ],
 });
 

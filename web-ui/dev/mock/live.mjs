@@ -58,7 +58,7 @@ export function liveServer() {
       const { op, id, channel, params = {} } = JSON.parse(text);
       if (op === "unsubscribe") return void subscriptions.delete(id);
       const held = reads[channel]?.(params);
-      if (!held) return say({ id, type: "error", problem: { title: "Not found", status: 404, detail: `there is no ${channel} ${params.name ?? ""}: look at the list` } });
+      if (!held) return say({ id, type: "error", problem: { title: "Not found", status: 404, detail: `there is no ${channel} ${params.name ?? ""}` } });
       subscriptions.set(id, { channel, params, held, seq: 0 });
       say({ id, seq: 0, type: "snapshot", data: held });
     });

@@ -103,7 +103,7 @@ function reset(name, asked) {
   const data = about.partitions.filter((each) => !asked.topics || asked.topics.includes(each.topic)).map((each) => {
     const after = asked.to === "earliest" ? BigInt(each.start) : asked.to === "latest" ? BigInt(each.end) : /^[+-]/.test(asked.to) ? BigInt(each.committed ?? each.start) + BigInt(asked.to) : BigInt(each.end) - 1000n;
     const held = after < BigInt(each.start) ? BigInt(each.start) : after > BigInt(each.end) ? BigInt(each.end) : after;
-    return { topic_name: each.topic, partition_id: each.partition, before: each.committed === null ? null : Number(each.committed), after: Number(held), lag_before: Number(each.records), lag_after: Number(BigInt(each.end) - held), is_clamped: held !== after, note: held === after ? null : "held to the log" };
+    return { topic_name: each.topic, partition_id: each.partition, before: each.committed === null ? null : Number(each.committed), after: Number(held), lag_before: Number(each.records), lag_after: Number(BigInt(each.end) - held), is_clamped: held !== after, note: held === after ? null : "adjusted to the available range" };
   });
   const sum = (name) => data.reduce((total, each) => total + each[name], 0);
   return ok({ dry_run: true, total_lag_before: sum("lag_before"), total_lag_after: sum("lag_after"), data });
@@ -161,6 +161,6 @@ export function answer(method, url, text, key = null) {
     case "POST brokers/drain": changed.draining.add(name); return ok({});
     case "DELETE brokers/drain": changed.draining.delete(name); return noContent();
     case "POST leader-elections": return ok({ data: [] });
-    default: return administration(route, name, text, url.searchParams) ?? problem(404, "Not found", `the mock knows no ${route} ${id ?? ""} (${brokers.length} brokers, ${group.length})`);
+    default: return administration(route, name, text, url.searchParams) ?? problem(404, "Not found", `the mock does not implement ${route} ${id ?? ""} (${brokers.length} brokers, ${group.length})`);
   }
 }

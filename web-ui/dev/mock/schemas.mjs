@@ -5,7 +5,7 @@ const MADE_MS = Date.UTC(2026, 10, 3, 9, 30);
 const DAY_MS = 86_400_000;
 const record = (name, ...fields) => ({ type: "record", name, namespace: "io.example", fields });
 const ORDER = [
-  { name: "id", type: "long", doc: "Never used twice" },
+  { name: "id", type: "long", doc: "Unique order ID" },
   { name: "customer", type: "string" },
 ];
 const ITEMS = { name: "items", type: { type: "array", items: { type: "record", name: "Item", fields: [{ name: "sku", type: "string" }, { name: "price", type: { type: "bytes", logicalType: "decimal", precision: 9, scale: 2 } }] } } };
@@ -29,7 +29,7 @@ const avro = (subject, schema, references) => add(subject, JSON.stringify(schema
 avro("io.example.Address", record("Address", { name: "street", type: "string" }, { name: "city", type: "string" }));
 avro("orders-value", record("Order", ...ORDER));
 avro("orders-value", record("Order", ...ORDER, ITEMS));
-avro("orders-value", record("Order", { ...ORDER[0], doc: "Of the shop" }, { name: "customer", type: ["null", "string"], default: null }, ITEMS, PLACED, { name: "ship", type: "io.example.Address" }), [{ name: "io.example.Address", subject: "io.example.Address", version: 1 }]);
+avro("orders-value", record("Order", { ...ORDER[0], doc: "Assigned by the shop" }, { name: "customer", type: ["null", "string"], default: null }, ITEMS, PLACED, { name: "ship", type: "io.example.Address" }), [{ name: "io.example.Address", subject: "io.example.Address", version: 1 }]);
 avro("orders-key", "string");
 add("payments-value", JSON.stringify(PAYMENT), "JSON");
 add("payments-value", JSON.stringify({ ...PAYMENT, properties: { ...PAYMENT.properties, note: { type: "string", maxLength: 200 } } }), "JSON");
@@ -64,7 +64,7 @@ function invalid(draft) {
     JSON.parse(draft.schema);
     return null;
   } catch (failure) {
-    return refused(42201, `Invalid schema of type ${draft.schemaType}, details: the schema is no valid JSON: ${failure.message}`);
+    return refused(42201, `Invalid schema of type ${draft.schemaType}, details: the schema is not valid JSON: ${failure.message}`);
   }
 }
 
@@ -110,5 +110,5 @@ export function registry(method, url, text) {
 export function suggestion(topic) {
   if (!topicNames().includes(topic)) return null;
   const schema = { type: "record", name: "Shipping", fields: [{ name: "id", type: "long" }, { name: "carrier", type: ["null", "string"], default: null }, { name: "at", type: "string" }] };
-  return { topic, schemaType: "AVRO", schema: JSON.stringify(schema), records: 988, notes: ["12 records were left out: not JSON", "at is any text: 981 of 988 are times, and the others are not"] };
+  return { topic, schemaType: "AVRO", schema: JSON.stringify(schema), records: 988, notes: ["12 records were skipped: not JSON", "at is a string: only 981 of 988 values are timestamps"] };
 }

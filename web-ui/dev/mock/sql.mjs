@@ -17,6 +17,6 @@ export function sqlAnswer({ sql }) {
   if (!topicNames().includes(topic)) return problem(400, "Invalid request", `there is no topic ${topic}: did you mean orders; SHOW TABLES lists them`);
   const misspelt = sql.split("\n")[0].indexOf("custmer");
   if (misspelt >= 0) return problem(400, "Invalid request", `Binder Error: Referenced column "custmer" not found in FROM clause!\nCandidate bindings: "customer"\n\nLINE 1: ${sql.split("\n")[0]}\n${" ".repeat(misspelt + 8)}^`);
-  const notes = [`${topic}: read the newest 1,000,000 of 84,210,774 records; raise max_records to read more`];
+  const notes = [`${topic}: read the newest 1,000,000 of 84,210,774 records; increase max_records to read more`];
   return { status: 200, body: { columns: COLUMNS, rows: Array.from({ length: ROWS }, (_, index) => row(topic, index)), more: false, records: 1_000_000, notes } };
 }

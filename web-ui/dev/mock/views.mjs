@@ -109,8 +109,8 @@ const behind = (at) => ({
   level: "warn",
   what: `Group billing is ${Math.round(rate("lag", 42, at))} s behind and slower than its producers`,
   sinceMs: null,
-  effect: "It reads 8100 records/s, and producers write 9000 records/s.",
-  advice: "Add consumers, up to one for each partition, or make them faster.",
+  effect: "It consumes 8100 records/s, and producers write 9000 records/s.",
+  advice: "Add consumers, up to one per partition, or make them faster.",
   page: "group",
   name: "billing",
 });
@@ -120,12 +120,12 @@ const problems = (at) => [
   ...(process.env.PROBLEMS
     ? [
         { level: "bad", what: "2 partitions are offline", sinceMs: at - 240_000, effect: "They can be neither written nor read: no in-sync replica is up (audit.dlq.v3-0, audit.dlq.v3-1).", advice: "Start broker 3.", page: "topic", name: "orders" },
-        { level: "bad", what: "Broker 5 refuses writes: the disk of /data/a is full", sinceMs: at - 95_000, effect: "1204 writes to orders, payments, clicks.raw.v1 and 4 more topics were refused. Reads go on.", advice: "Free some space, or lower retention; writes go on by themselves when there is room.", page: "broker", name: "5" },
-        { level: "warn", what: "Broker 3 is down", sinceMs: at - 240_000, effect: "31 partitions have one copy less until it is back.", advice: "Start the broker. Its log has the reason why it stopped.", page: "broker", name: "3" },
-        { level: "warn", what: "Group fraud-orders rebalances again and again: 12 times", sinceMs: at - 840_000, effect: "Its consumers pause at each rebalance; the oldest is 4 min old.", advice: "Last cause: fraud-orders-2 took longer than 5 min between two polls. Lower max.poll.records, or raise max.poll.interval.ms.", page: "group", name: "fraud-orders" },
+        { level: "bad", what: "Broker 5 is rejecting writes: the disk of /data/a is full", sinceMs: at - 95_000, effect: "1204 writes to orders, payments, clicks.raw.v1 and 4 more topics were rejected. Reads are not affected.", advice: "Free some space, or reduce retention. Writes resume automatically.", page: "broker", name: "5" },
+        { level: "warn", what: "Broker 3 is down", sinceMs: at - 240_000, effect: "31 partitions have one fewer replica until it is back.", advice: "Start the broker. Check its log for why it stopped.", page: "broker", name: "3" },
+        { level: "warn", what: "Group fraud-orders is rebalancing repeatedly: 12 times", sinceMs: at - 840_000, effect: "Its consumers pause at each rebalance; the oldest unread record is 4 min old.", advice: "Last cause: fraud-orders-2 took longer than 5 min between polls. Reduce max.poll.records, or increase max.poll.interval.ms.", page: "group", name: "fraud-orders" },
       ]
     : []),
-  { level: "warn", what: "Broker 5 lacks records of 1 partition", sinceMs: at - 60_000, effect: "They have one copy less until it has caught up.", advice: "Wait while it catches up. If it does not, check its disk and its network.", page: "broker", name: "5" },
+  { level: "warn", what: "Broker 5 is out of sync on 1 partition", sinceMs: at - 60_000, effect: "They have one fewer in-sync replica until it catches up.", advice: "Wait for it to catch up. If it does not, check its disk and network.", page: "broker", name: "5" },
   behind(at),
 ];
 

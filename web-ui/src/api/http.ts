@@ -11,9 +11,9 @@ export class Refused extends Error {
 
 export async function problemOf(response: Response): Promise<Problem> {
   const fallback: Problem = {
-    title: response.statusText || "Refused",
+    title: response.statusText || "Request failed",
     status: response.status,
-    detail: `the gateway answered ${response.status} to ${new URL(response.url, location.href).pathname}`,
+    detail: `The gateway returned status ${response.status} for ${new URL(response.url, location.href).pathname}.`,
   };
   try {
     const body = (await response.json()) as Partial<Problem> & { message?: string };
@@ -29,7 +29,7 @@ const FOLDER = /\/(\.{1,2})(?=[/?]|$)/;
 async function answerTo(method: string, path: string, body?: unknown, signal?: AbortSignal, more: Record<string, string> = {}): Promise<string> {
   const folder = FOLDER.exec(path);
   if (folder !== null) {
-    throw new Refused({ title: "Name not possible in a URL", status: 0, detail: `a URL cannot contain the name "${folder[1]}": use the command line, as in taffrail group describe ${folder[1]}`, retryable: false });
+    throw new Refused({ title: "Name not valid in a URL", status: 0, detail: `A URL cannot contain the name "${folder[1]}". Use the command line instead, for example: taffrail group describe ${folder[1]}`, retryable: false });
   }
   let response: Response;
   try {
@@ -41,7 +41,7 @@ async function answerTo(method: string, path: string, body?: unknown, signal?: A
     });
   } catch (failure) {
     if (failure instanceof DOMException && failure.name === "AbortError") throw failure;
-    throw new Refused({ title: "No answer", status: 0, detail: `${location.host} does not answer: is the gateway running?`, retryable: true });
+    throw new Refused({ title: "No response", status: 0, detail: `${location.host} is not responding. Check that the gateway is running.`, retryable: true });
   }
   if (!response.ok) throw new Refused(await problemOf(response));
   return response.text();

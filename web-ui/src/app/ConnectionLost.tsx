@@ -21,7 +21,7 @@ export function ConnectionLost() {
       <Shape signal="bad" size={14} />
       <p>
         <b>No connection to the gateway{heardMs !== null && ` since ${timeWords(heardMs, nowMs)}`}</b>
-        <span>{heardMs === null ? "There are no numbers yet." : "All numbers are from that time."} This page tries again by itself.</span>
+        <span>{heardMs === null ? "No data has been received yet." : "The data shown is from that time."} Reconnecting automatically.</span>
       </p>
     </section>
   );

@@ -6,7 +6,7 @@ import { Empty } from "../design/Panel";
 export function PageFailed({ error }: ErrorComponentProps) {
   return (
     <div role="alert">
-      <Empty title="This page has failed">
+      <Empty title="This page could not be displayed">
         <p>{error instanceof Error ? error.message : String(error)}</p>
         <Button onClick={() => window.location.reload()}>Reload</Button>
       </Empty>

@@ -158,7 +158,7 @@ function HealthLine({ overview, isLost }: { overview: Overview | undefined; isLo
     return (
       <p className={styles.health}>
         <Shape signal="off" size={11} title="unknown" />
-        <span>State of the cluster unknown</span>
+        <span>Cluster state unknown</span>
       </p>
     );
   }

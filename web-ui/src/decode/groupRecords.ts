@@ -80,7 +80,7 @@ const headOf = (bytes: Uint8Array): number => (bytes.length < 2 ? -1 : new DataV
 export function readGroupKey(key: Uint8Array): Reading {
   const type = headOf(key);
   const kind = KINDS[type];
-  if (kind === undefined) return { kind: "bytes", bytes: key, why: `a record of type ${type}, which this page does not know` };
+  if (kind === undefined) return { kind: "bytes", bytes: key, why: `unknown record type ${type}` };
   return written(key, "type", new WireMessage(key.subarray(2), 0, false), kind.key);
 }
 
@@ -96,6 +96,6 @@ function written(bytes: Uint8Array, head: string, message: WireMessage, of: Fiel
   try {
     return { kind: "json", json: `{"${head}":${headOf(bytes)},"data":${message.json(of)}}` };
   } catch (failure) {
-    return { kind: "bytes", bytes, why: `not as Kafka writes it: ${failure instanceof Error ? failure.message : String(failure)}` };
+    return { kind: "bytes", bytes, why: `not in Kafka's format: ${failure instanceof Error ? failure.message : String(failure)}` };
   }
 }

@@ -71,7 +71,7 @@ const readNumber: ReadBytes = (bytes) => {
   if (bytes.length === 8) return { kind: "text", text: String(view.getBigInt64(0)) };
   if (bytes.length === 4) return { kind: "text", text: String(view.getInt32(0)) };
   if (bytes.length === 2) return { kind: "text", text: String(view.getInt16(0)) };
-  return { kind: "bytes", bytes, why: `not a number of 2, 4 or 8 bytes, but ${bytes.length} bytes` };
+  return { kind: "bytes", bytes, why: `an integer has 2, 4 or 8 bytes, not ${bytes.length}` };
 };
 
 /** As Kafka's serializers write a Float and a Double. */
@@ -80,7 +80,7 @@ const readFloat: ReadBytes = (bytes) => {
   if (bytes.length === 8) return { kind: "text", text: String(view.getFloat64(0)) };
   // The shortest digits that name the same float: 0.1 and not 0.10000000149011612.
   if (bytes.length === 4) return { kind: "text", text: shortest(view.getFloat32(0)) };
-  return { kind: "bytes", bytes, why: `not a float of 4 or 8 bytes, but ${bytes.length} bytes` };
+  return { kind: "bytes", bytes, why: `a floating-point number has 4 or 8 bytes, not ${bytes.length}` };
 };
 
 const FLOAT_DIGITS_MAX = 9;

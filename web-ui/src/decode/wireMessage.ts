@@ -32,7 +32,7 @@ export class WireMessage {
   /** @throws RangeError when the bytes end before the message does, or go on behind it */
   json(fields: Field[]): string {
     const json = this.struct(fields);
-    if (this.at !== this.bytes.length) throw new RangeError(`${this.bytes.length - this.at} bytes follow the message`);
+    if (this.at !== this.bytes.length) throw new RangeError(`${this.bytes.length - this.at} unexpected bytes after the message`);
     return json;
   }
 
@@ -100,7 +100,7 @@ export class WireMessage {
   /** -1 for null. */
   private length(plain: "int16" | "int32"): number {
     const length = this.isFlexible ? this.varint() - 1 : Number(this.integer(plain));
-    if (length > this.bytes.length - this.at) throw new RangeError(`a length of ${length} with ${this.bytes.length - this.at} bytes left`);
+    if (length > this.bytes.length - this.at) throw new RangeError(`length ${length} exceeds the remaining ${this.bytes.length - this.at} bytes`);
     return length;
   }
 
@@ -108,7 +108,7 @@ export class WireMessage {
     if (length < 0) return null;
     const from = this.at;
     this.at += length;
-    if (this.at > this.bytes.length) throw new RangeError("the bytes end before the message does");
+    if (this.at > this.bytes.length) throw new RangeError("the message is truncated");
     return this.bytes.subarray(from, this.at);
   }
 

@@ -4,7 +4,7 @@ import styles from "./Status.module.css";
 
 export type Signal = Level | "off";
 
-const WORDS: Record<Signal, string> = { ok: "healthy", warn: "warning", bad: "problem", off: "off" };
+const WORDS: Record<Signal, string> = { ok: "healthy", warn: "warning", bad: "problem", off: "inactive" };
 
 /** A state by shape as well as by colour: a disc is well, a triangle warns, a square is bad, a ring is off. */
 export function Shape({ signal, size = 10, title }: { signal: Signal; size?: number; title?: string }) {

@@ -35,7 +35,7 @@ function endOfString(text: string, at: number): number {
     while (text[before] === "\\") before -= 1;
     if ((quote - before) % 2 === 1) return quote + 1;
   }
-  throw new SyntaxError("a string of JSON has no end");
+  throw new SyntaxError("unterminated JSON string");
 }
 
 function endOfToken(text: string, at: number): number {
@@ -59,7 +59,7 @@ function endOfValue(text: string, from: number): number {
   let depth = 0;
   let at = from;
   do {
-    if (at >= text.length) throw new SyntaxError("the JSON has no end");
+    if (at >= text.length) throw new SyntaxError("unexpected end of JSON");
     const char = text[at]!;
     if (char === "{" || char === "[") depth += 1;
     if (char === "}" || char === "]") depth -= 1;

@@ -211,7 +211,7 @@ export class LiveConnection {
     const subscription = frame.id === undefined ? undefined : this.subscriptions.get(frame.id);
     if (frame.id === undefined || subscription === undefined) return;
     if (frame.type === "error") {
-      this.refused(frame.id, subscription, frame.problem ?? { title: "Refused", status: 500, detail: "the gateway gave no reason" });
+      this.refused(frame.id, subscription, frame.problem ?? { title: "Request failed", status: 500, detail: "The gateway did not report a reason." });
       return;
     }
     if (frame.type === "snapshot") {

@@ -111,7 +111,7 @@ function addJson(given: Json | undefined, root: Json, path: string, depth: numbe
 }
 
 function jsonWords(schema: Json | undefined): string {
-  if (!isObject(schema)) return schema === false ? "nothing" : "anything";
+  if (!isObject(schema)) return schema === false ? "never" : "any";
   if (typeof schema.$ref === "string") return schema.$ref.slice(schema.$ref.lastIndexOf("/") + 1);
   if (schema.const !== undefined) return JSON.stringify(schema.const);
   if (Array.isArray(schema.enum)) return schema.enum.map((value) => JSON.stringify(value)).join(" or ");
@@ -119,7 +119,7 @@ function jsonWords(schema: Json | undefined): string {
   const types = schema.type === undefined ? [] : Array.isArray(schema.type) ? schema.type : [schema.type];
   const words = [...types.map((type) => typeWords(String(type), schema)), ...either.map(jsonWords), ...(listOf(schema.allOf).length > 0 ? [listOf(schema.allOf).map(jsonWords).join(" and ")] : [])];
   const rules = RULES.filter((rule) => schema[rule] !== undefined).map((rule) => `${rule} ${String(schema[rule])}`);
-  return [words.length === 0 ? "anything" : words.join(" or "), ...rules].join(", ");
+  return [words.length === 0 ? "any" : words.join(" or "), ...rules].join(", ");
 }
 
 function typeWords(type: string, schema: JsonObject): string {

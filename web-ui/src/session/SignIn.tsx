@@ -7,13 +7,13 @@ import styles from "./SignIn.module.css";
 const UNAUTHORIZED = 401;
 
 function reason(failure: unknown): string {
-  if (!(failure instanceof Refused)) return "The gateway does not answer. Try again.";
-  return failure.problem.status === UNAUTHORIZED ? "The user or the password is wrong." : failure.problem.detail;
+  if (!(failure instanceof Refused)) return "The gateway is not responding. Try again.";
+  return failure.problem.status === UNAUTHORIZED ? "Incorrect user name or password." : failure.problem.detail;
 }
 
 /** Stands in place of the dashboard until a user has signed in. */
 export function SignIn({ session }: { session: Session }) {
-  const [problem, setProblem] = useState<string | null>(signInWord === "refused" ? "The provider has not let you in. Try again, or ask who runs this cluster." : null);
+  const [problem, setProblem] = useState<string | null>(signInWord === "refused" ? "The identity provider denied the sign-in. Try again, or contact your administrator." : null);
   const [isSending, setSending] = useState(false);
   const submit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();

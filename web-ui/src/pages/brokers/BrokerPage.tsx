@@ -88,8 +88,8 @@ export function BrokerPage() {
           <p className={styles.drain} role="status">
             <Shape signal={broker.leaders === 0 ? "ok" : "warn"} size={12} />
             {broker.leaders === 0
-              ? "Drained: the broker leads no partitions and can be stopped. It replicates until then."
-              : `Draining: the broker still leads ${plural(broker.leaders, "partition")}. No other in-sync replica is up.`}
+              ? "Drained: the broker leads no partitions and can be stopped. It continues to replicate until then."
+              : `Draining: the broker still leads ${plural(broker.leaders, "partition")}. No other in-sync replica is available.`}
           </p>
         )}
         <Facts>
@@ -118,7 +118,7 @@ export function BrokerPage() {
           </Panel>
         </div>
         <Panel title="Disks" note={plural(disks.length, "directory", "directories")} flush>
-          <Table label={`Disks of broker ${id}`} columns={DISK_COLUMNS} count={disks.length} rowAt={(index) => disks[index]} empty={<Empty title={`No disk information (broker ${broker.state === "fenced" ? "is down" : "does not answer"})`} />} />
+          <Table label={`Disks of broker ${id}`} columns={DISK_COLUMNS} count={disks.length} rowAt={(index) => disks[index]} empty={<Empty title={`No disk information (broker ${broker.state === "fenced" ? "is down" : "is not responding"})`} />} />
         </Panel>
       </div>
       <DrainDialog id={id} broker={broker} isOpen={isAsking} onClose={() => setAsking(false)} />
@@ -154,11 +154,11 @@ function DrainDialog({ id, broker, isOpen, onClose }: { id: string; broker: Brok
     >
       {shallDrain ? (
         <p>
-          Other in-sync replicas become leaders of its {plural(broker.leaders, "partition")}. Each partition pauses for some milliseconds. The broker keeps its{" "}
+          Other in-sync replicas take over leadership of its {plural(broker.leaders, "partition")}. Each partition pauses for a few milliseconds. The broker keeps its{" "}
           {plural(broker.replicas, "replica")} up to date. It does not become leader until the drain ends, even after a restart. Partitions without another in-sync replica keep their leader.
         </p>
       ) : (
-        <p>The broker can become leader again. Leaders move back gradually, or at once with “Rebalance leaders”.</p>
+        <p>The broker can become leader again. Leadership moves back gradually, or immediately if you use “Rebalance leaders”.</p>
       )}
     </Confirm>
   );

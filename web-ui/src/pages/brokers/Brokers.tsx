@@ -43,7 +43,7 @@ const COLUMNS: Column<Row>[] = [
 ];
 
 function measured(value: number | null | undefined, format: (value: number) => string) {
-  return value == null ? <span className="soft" title="not measured: the broker does not answer">–</span> : format(value);
+  return value == null ? <span className="soft" title="not measured: the broker is not responding">–</span> : format(value);
 }
 
 function DiskCell({ row }: { row: Row }) {
@@ -113,8 +113,8 @@ export function Brokers() {
         change={clusterId === undefined ? null : electPreferred(clusterId)}
       >
         <p>
-          The preferred replica, which is the first one, becomes leader of each partition again if it is in sync. Producers and consumers of these partitions pause for some milliseconds and
-          find the new leader automatically. Brokers that are being drained get no leaders.
+          The preferred (first) replica of each partition becomes its leader again if it is in sync. Producers and consumers of these partitions pause for a few milliseconds and
+          find the new leader automatically. Draining brokers are not elected.
         </p>
       </Confirm>
     </>

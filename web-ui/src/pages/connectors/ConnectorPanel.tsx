@@ -17,10 +17,10 @@ const TASKS: Column<ConnectorTask>[] = [
 ];
 
 const EFFECTS: Record<ConnectorChange, { action: string; text: string }> = {
-  PAUSE: { action: "Pause", text: "Its tasks wait until you resume it. Records stay in their topics or at their source." },
-  RESUME: { action: "Resume", text: "Its tasks go on where they stopped." },
-  RESTART: { action: "Restart", text: "The connector and all of its tasks stop and start again, and go on where they were." },
-  RESTART_FAILED: { action: "Restart failed", text: "What has failed starts again. What runs is not touched." },
+  PAUSE: { action: "Pause", text: "The tasks pause until you resume the connector. Records remain in their topics or in the source system." },
+  RESUME: { action: "Resume", text: "The tasks continue from where they were paused." },
+  RESTART: { action: "Restart", text: "The connector and all of its tasks restart, and continue from their committed offsets." },
+  RESTART_FAILED: { action: "Restart failed", text: "Only the failed connector or tasks restart. Running tasks are not affected." },
 };
 
 /** One connector: its tasks, what has failed and why, and what can be done. */

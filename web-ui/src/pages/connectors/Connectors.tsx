@@ -41,7 +41,7 @@ export function Connectors() {
       <div className={styles.page}>
         {found.data.length === 0 && (
           <Panel>
-            <Empty title="No Kafka Connect here yet">
+            <Empty title="Kafka Connect is not configured">
               Set <code>taffrail.gateway.connect-url</code> on the gateways to the address of a worker, such as <code>http://connect:8083</code>. This page then shows its connectors.
             </Empty>
           </Panel>
@@ -79,7 +79,7 @@ function Cluster({ cluster, marked }: { cluster: ConnectCluster; marked: string 
         isMarked={(row) => row.name === marked}
         empty={
           <Empty title="No connectors yet">
-            <code>taffrail connector create</code> makes one.
+            Create one with <code>taffrail connector create</code>.
           </Empty>
         }
       />

@@ -30,7 +30,7 @@ export interface Failure {
 /** The last line that names a cause, without the place in the code. */
 export function reasonOf(trace: string): string {
   const messages = trace.split("\n").filter((line) => line.trim() !== "" && !/^\s+(at |\.\.\. \d+ )/.test(line));
-  const cause = messages.findLast((line) => line.startsWith("Caused by: ")) ?? messages[0] ?? "no reason is known";
+  const cause = messages.findLast((line) => line.startsWith("Caused by: ")) ?? messages[0] ?? "unknown cause";
   return cause.replace(/^Caused by: /, "").replace(/^([\w$]+\.)+(?=[A-Z])/, "");
 }
 

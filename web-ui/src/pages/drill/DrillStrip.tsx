@@ -25,10 +25,10 @@ export function DrillStrip({ report }: { report: DrillReport }) {
           <i data-what="tick" /> record arrived
         </span>
         <span>
-          <i data-what="moment" /> request, and new leader after {milliseconds(report.electedMs)}
+          <i data-what="moment" /> failover requested; new leader after {milliseconds(report.electedMs)}
         </span>
         <span>
-          <i data-what="gap" /> longest time without a record
+          <i data-what="gap" /> longest gap between records
         </span>
         <span className={styles.span}>{milliseconds(toMs - fromMs)} shown</span>
       </figcaption>

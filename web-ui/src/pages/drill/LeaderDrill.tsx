@@ -49,7 +49,7 @@ export function LeaderDrill({ onClose }: { onClose: () => void }) {
         {report === null ? (
           <p>
             The test writes records to the internal topic <code>__canary</code> with acks=all and reads them back. After 1 s the leader of the topic moves to another broker, as in an election. The
-            result is the longest time without a record. Other topics are not affected. The test takes about 2 s.
+            result is the longest gap between records. Other topics are not affected. The test takes about 2 s.
           </p>
         ) : (
           <Result report={report} />
@@ -76,7 +76,7 @@ function Result({ report }: { report: DrillReport }) {
         The leader moved from broker {report.fromBroker} to broker {report.toBroker}. {plural(report.came, "record")} arrived, {grouped(report.failed)} failed.
       </p>
       <p>
-        <Link to="/events">Show the election in the events</Link>
+        <Link to="/events">View the election on the Events page</Link>
       </p>
     </>
   );

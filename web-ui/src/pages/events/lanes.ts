@@ -13,9 +13,9 @@ const LANE_OF_KIND: Record<EventKind, string> = {
   config: "Settings",
   topic: "Topics",
   group: "Groups",
-  admin: "Operators",
+  admin: "Admin",
 };
-const ORDER = ["Controller", "Broker", "Gateway", "Partitions", "Topics", "Groups", "Settings", "Operators", "Cluster"];
+const ORDER = ["Controller", "Broker", "Gateway", "Partitions", "Topics", "Groups", "Settings", "Admin", "Cluster"];
 const NODE = /^(controller|broker|gateway) (\d+)$/i;
 
 function field(value: unknown, name: string): unknown {

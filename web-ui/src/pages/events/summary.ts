@@ -26,7 +26,7 @@ function consequences(others: ClusterEvent[]): string[] {
   return [
     ...(moved > 0 ? [`${count(moved, "partition")} moved`] : []),
     ...(offline > 0 ? [`${count(offline, "partition")} went offline`] : []),
-    ...(coordinated > 0 ? [`other gateways coordinate its consumer groups`] : []),
+    ...(coordinated > 0 ? [`its consumer groups moved to other gateways`] : []),
   ];
 }
 
@@ -39,8 +39,8 @@ function alike(events: ClusterEvent[]): string | null {
     if (gone !== null && come === null) return `Broker ${gone} left the in-sync replicas of ${partitions}`;
     return come !== null && gone === null ? `Broker ${come} is in sync again in ${partitions}` : null;
   }
-  if (events.every(hasMoved)) return `${partitions} got another leader`;
-  return events.every((event) => event.kind === "group") ? `The coordinators of consumer groups changed (${partitions})` : null;
+  if (events.every(hasMoved)) return `${partitions} changed leader`;
+  return events.every((event) => event.kind === "group") ? `Group coordinators changed (${partitions})` : null;
 }
 
 /**

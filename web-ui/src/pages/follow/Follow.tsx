@@ -34,7 +34,7 @@ export function Follow() {
 
   return (
     <>
-      <PageHead title="Trace a record">Sends a normal record and shows when each broker stored it.</PageHead>
+      <PageHead title="Trace a record">Produces a record and shows when each broker stored it.</PageHead>
       <div className={styles.page}>
         <div className={styles.columns}>
           <Panel title="Record">
@@ -87,7 +87,7 @@ export function Follow() {
             <Code text={produceSnippet("curl", { origin, topic, key, value })} label="send it with curl" />
             <Code text={cliSnippet({ topic, key, value })} label="send it on the command line" />
             <details>
-              <summary>With the trace, as on this page</summary>
+              <summary>Include the trace</summary>
               <Code text={produceSnippet("curl", { origin, topic, key, value }, followPath(topic))} label="trace it with curl" />
             </details>
           </div>
@@ -99,7 +99,7 @@ export function Follow() {
 
 /** The state of the replicas that will store the record. */
 function Prospect({ topic, about, isMissing }: { topic: string; about: TopicDetail | undefined; isMissing: boolean }) {
-  if (isMissing) return <span className="soft">Topic {topic} does not exist yet. It is created automatically.</span>;
+  if (isMissing) return <span className="soft">Topic {topic} does not exist yet. It will be created automatically.</span>;
   if (about === undefined) return null;
   const partitions = Object.values(about.partitionsById);
   const absent = [...new Set(partitions.flatMap(({ replicas, isr }) => replicas.filter((id) => !isr.includes(id))))].toSorted((left, right) => left - right);
@@ -131,7 +131,7 @@ function Summary({ followed: { journey, times } }: { followed: Followed }) {
   const place = `${journey.topic}:${journey.partition}=${journey.offset}`;
   return (
     <Panel
-      title={journey.state === "refused" ? `Refused by ${journey.topic}` : journey.offset == null ? `Sending to ${journey.topic}` : `${journey.topic}, partition ${journey.partition}, offset ${grouped(journey.offset)}`}
+      title={journey.state === "refused" ? `Rejected by ${journey.topic}` : journey.offset == null ? `Sending to ${journey.topic}` : `${journey.topic}, partition ${journey.partition}, offset ${grouped(journey.offset)}`}
       note={`sent at ${clockMs(journey.receivedMs)}`}
       actions={
         journey.offset != null && (
@@ -191,7 +191,7 @@ function Way({ followed, about }: { followed: Followed; about: TopicDetail | und
           </span>
           {way !== null && (
             <span>
-              The network between this page and the gateway took {digits(way.bothMs)} ms for both directions. The times of the gateway assume {digits(way.requestMs)} ms for the request.
+              The network round trip to the gateway took {digits(way.bothMs)} ms. Gateway times assume {digits(way.requestMs)} ms for the request.
             </span>
           )}
           {!times.wasListening && <span>This page subscribed to the topic only after the record was sent{madeItsTopic ? ", because the topic did not exist" : ""}.</span>}

@@ -78,7 +78,7 @@ const AFTER: Record<StageName, string | null> = {
 function unseenWords({ standing, offset, isr }: Journey, name: StageName, broker: number | null | undefined): string {
   const end = standing == null || offset == null ? null : name === "synced" ? standing.syncedOffset : (standing.followers[String(broker)] ?? (String(broker) in standing.followers ? "0" : null));
   const isBehind = end !== null && BigInt(end) <= BigInt(offset!);
-  if (!isBehind) return "not observed: no answer from the leader";
+  if (!isBehind) return "not observed: no response from the leader";
   if (name === "synced") return "not synced to disk yet: the topic does not require it";
   return `not replicated yet${isr.includes(broker!) ? "" : ": the replica is out of sync"}`;
 }
@@ -134,17 +134,17 @@ export function spanWords(fromMs: number | null, toMs: number | null): string {
 
 /** Why it went where it went. */
 export function placementWords({ placement, partition }: Journey): string {
-  if (placement.why === "key") return `Partition ${partition} follows from the key: hash ${placement.keyHash} modulo ${plural(placement.partitions, "partition")}`;
+  if (placement.why === "key") return `Partition ${partition} was chosen by the key: hash ${placement.keyHash} modulo ${plural(placement.partitions, "partition")}`;
   if (placement.why === "asked") return `Partition ${partition} was set in the request`;
   return `Partition ${partition} was chosen by the gateway, because the record has no key`;
 }
 
 /** What an acknowledgement waits for, while it does. */
 export function waitingWords({ standing, isr, leader }: Journey): string {
-  if (standing == null) return `The leader, broker ${leader.id}, does not answer.`;
+  if (standing == null) return `The leader, broker ${leader.id}, is not responding.`;
   const end = BigInt(standing.endOffset);
   const behind = isr.filter((id) => id !== leader.id && BigInt(standing.followers[id] ?? "-1") < end);
-  if (BigInt(standing.highWatermark) >= end) return `The leader, broker ${leader.id}, has not appended the record yet. The gateway retries.`;
+  if (BigInt(standing.highWatermark) >= end) return `The leader, broker ${leader.id}, has not appended the record yet. The gateway is retrying.`;
   if (behind.length === 0) return `The leader, broker ${leader.id}, has end offset ${standing.endOffset} and high watermark ${standing.highWatermark}.`;
-  return `The leader, broker ${leader.id}, has end offset ${standing.endOffset}. It waits for ${behind.map((id) => `broker ${id} (${standing.followers[id] == null ? "no offset" : `offset ${standing.followers[id]}`})`).join(", ")}.`;
+  return `The leader, broker ${leader.id}, has end offset ${standing.endOffset}. It is waiting for ${behind.map((id) => `broker ${id} (${standing.followers[id] == null ? "no offset" : `offset ${standing.followers[id]}`})`).join(", ")}.`;
 }

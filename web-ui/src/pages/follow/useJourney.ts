@@ -99,7 +99,7 @@ export function useJourney(): JourneyRun {
     } catch (failure) {
       if (abort.signal.aborted) return;
       setFollowed(journey === null ? null : { journey, times: { toldMs, acknowledgedMs, arrivedMs: null, wasListening } });
-      setProblem(failure instanceof Refused ? failure.problem : { title: "No answer", status: 0, detail: `the connection to the gateway ended: ${String(failure)}` });
+      setProblem(failure instanceof Refused ? failure.problem : { title: "No response", status: 0, detail: `The connection to the gateway was closed: ${String(failure)}` });
     } finally {
       if (!abort.signal.aborted) setUnderWay(false);
     }

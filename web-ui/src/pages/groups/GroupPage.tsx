@@ -71,7 +71,7 @@ export function GroupPage() {
       </PageHead>
       <div className={styles.stack}>
         {about.standing == null ? (
-          <p className="soft">{members === 0 ? "No consumers, and nothing to read." : "The group keeps up with its producers."}</p>
+          <p className="soft">{members === 0 ? "The group has no consumers and no lag." : "The group is keeping up with its producers."}</p>
         ) : (
           <ProblemList problems={[about.standing]} isLinked={false} />
         )}
@@ -81,10 +81,10 @@ export function GroupPage() {
           <Fact name="Trend" title="in the last 5 minutes">
             {trend(values("lag_records"), series.data?.stepMs ?? 1000)}
           </Fact>
-          <Fact name="Reads" title="records per second, by the committed offsets of the last half minute">
+          <Fact name="Consume rate" title="records per second, based on the offsets committed in the last 30 seconds">
             {about.readPerS == null ? "not measured yet" : perSecond(about.readPerS)}
           </Fact>
-          <Fact name="Written" title="records per second that producers write to its partitions">
+          <Fact name="Produce rate" title="records per second produced to the group's partitions">
             {about.writtenPerS == null ? "not measured yet" : perSecond(about.writtenPerS)}
           </Fact>
           <Fact name="Members">{members}</Fact>
@@ -117,7 +117,7 @@ export function GroupPage() {
         onDone={() => void navigate({ to: "/groups" })}
       >
         <p>
-          This deletes the committed offsets of {plural(about.partitions.length, "partition")}. Consumers that use this group again start where their auto.offset.reset says.
+          This deletes the committed offsets of {plural(about.partitions.length, "partition")}. If consumers use this group ID again, auto.offset.reset determines where they start.
           {members > 0 && ` The group is in use. Stop its ${plural(members, "consumer")} first.`}
         </p>
       </Confirm>
@@ -129,7 +129,7 @@ function LagChart({ series, values, format, label }: { series: Series | undefine
   if (series === undefined) return <Loading />;
   if (values.every((value) => value == null)) {
     return (
-      <Empty title="No lag history">The history starts when the group is active. The table below has the current lag.</Empty>
+      <Empty title="No lag history">The history starts when the group is active. The table below shows the current lag.</Empty>
     );
   }
   return <Chart label={label} stepMs={series.stepMs} endMs={series.endMs} format={format} height={160} lines={[{ name: label, values }]} />;

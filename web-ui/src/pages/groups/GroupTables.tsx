@@ -91,7 +91,7 @@ export function GroupMembers({ group }: { group: GroupDetail }) {
   const members = Object.entries(group.members).toSorted(([, left], [, right]) => left.clientId.localeCompare(right.clientId));
   return (
     <Panel title="Members" note={plural(members.length, "member")} flush>
-      <Table label={`Members of group ${group.group}`} columns={MEMBER_COLUMNS} count={members.length} rowAt={(index) => members[index]} empty={<Empty title="No active consumers">Offsets are kept and can be reset.</Empty>} />
+      <Table label={`Members of group ${group.group}`} columns={MEMBER_COLUMNS} count={members.length} rowAt={(index) => members[index]} empty={<Empty title="No active consumers">Committed offsets are retained and can be reset.</Empty>} />
     </Panel>
   );
 }

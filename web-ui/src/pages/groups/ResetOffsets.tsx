@@ -16,7 +16,7 @@ const TARGETS: { value: Target; name: string; hint: string; example: string }[] 
   { value: "earliest", name: "Read all records again", hint: "", example: "" },
   { value: "latest", name: "Skip all unread records", hint: "", example: "" },
   { value: "time", name: "Time", hint: "Duration before now, or ISO 8601 time", example: "1h" },
-  { value: "shift", name: "Shift by N records", hint: "+100 skips 100 records, -100 reads 100 again", example: "-100" },
+  { value: "shift", name: "Shift by N records", hint: "+100 skips 100 records, -100 rewinds by 100", example: "-100" },
   { value: "offset", name: "Offset", hint: "Offset in each partition", example: "42" },
   { value: "group", name: "Offsets of another group", hint: "Group", example: "billing" },
 ];
@@ -95,7 +95,7 @@ export function ResetOffsets({ group, clusterId, onClose }: { group: GroupDetail
             <span>
               New lag: <b>{plural(plan.data.total_lag_after, "record")}</b>
             </span>
-            {changes.some((each) => each.is_clamped) && <span className={styles.clamped}>marked offsets were adjusted to the range of the log</span>}
+            {changes.some((each) => each.is_clamped) && <span className={styles.clamped}>highlighted offsets were adjusted to the available range</span>}
           </p>
           <div className={styles.plan}>
             <Table label="Changes" columns={COLUMNS} count={changes.length} rowAt={(index) => changes[index]} rowHeight={30} />

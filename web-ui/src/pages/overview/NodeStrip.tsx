@@ -40,7 +40,7 @@ export function NodeStrip({ overview, nodes }: { overview: Overview; nodes: Node
               <span>
                 <Status signal={gateway.up ? "ok" : "bad"}>Gateway {id}</Status>
               </span>
-              <small>{gateway.coordinates > 0 ? "coordinates consumer groups" : "coordinates no consumer group"}</small>
+              <small>{gateway.coordinates > 0 ? "group coordinator" : "not a group coordinator"}</small>
             </div>
           ))}
         </div>
@@ -50,7 +50,7 @@ export function NodeStrip({ overview, nodes }: { overview: Overview; nodes: Node
 }
 
 function controllerWords({ controllers, controllersUp }: Overview["counts"]): string {
-  return controllers === 0 ? "no controller answers" : `${controllersUp} of ${plural(controllers, "controller")} up`;
+  return controllers === 0 ? "no controller is responding" : `${controllersUp} of ${plural(controllers, "controller")} up`;
 }
 
 function quorumWords(id: string, quorum: Overview["quorum"]): string {

@@ -65,7 +65,7 @@ export function Overview() {
       {isEmpty && (
         <Panel>
           <Empty title="No topics yet">
-            The <Link to="/playground">playground</Link> creates a topic with its first record, and shows the commands for it.
+            The <Link to="/playground">playground</Link> creates a topic when you send the first record, and shows the equivalent commands.
           </Empty>
         </Panel>
       )}
@@ -105,7 +105,7 @@ export function Overview() {
 
       <NodeStrip overview={overview.data} nodes={nodes.data} />
 
-      <Panel title="What happened" actions={<Link to="/events">All events</Link>} flush>
+      <Panel title="Recent events" actions={<Link to="/events">All events</Link>} flush>
         <EventList events={latest.data?.items ?? events} linesMax={8} />
       </Panel>
     </div>

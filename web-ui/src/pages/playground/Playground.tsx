@@ -41,7 +41,7 @@ export function Playground() {
   return (
     <>
       <PageHead title="Playground" actions={<Segmented label="Language" value={language} options={LANGUAGES} names={LANGUAGE_NAMES} onChange={setLanguage} />}>
-        Every step uses the public HTTP API. Copy the command to do the same.
+        Every step uses the public HTTP API. Copy a command to run it yourself.
       </PageHead>
       <ol className={styles.steps}>
         <Step done={sent !== null}>Send a record. The topic is created automatically.</Step>

@@ -11,7 +11,7 @@ import { type Draft, faultOf, type HeaderDraft, type Kind, KINDS, type Part, req
 import styles from "./Playground.module.css";
 import { type Language, LANGUAGE_NAMES, requestSnippet } from "./snippets";
 
-const KIND_NAMES: Record<Kind, string> = { text: "text", int: "4-byte number", long: "8-byte number", base64: "base64" };
+const KIND_NAMES: Record<Kind, string> = { text: "text", int: "int (4 bytes)", long: "long (8 bytes)", base64: "base64" };
 /** A field of a page becomes slow with more. */
 const EDITED_CHARS_MAX = 100_000;
 const SHOWN_CHARS_MAX = 4_000;
@@ -116,7 +116,7 @@ function PartField({ label, part, onChange, placeholder, isLong = false }: PartF
   if (part.text.length > EDITED_CHARS_MAX && !isEdited) {
     return (
       <p className={styles.kept}>
-        {label}: {bytes(part.kind === "base64" ? (part.text.length * 3) / 4 : part.text.length)}, as in the record <Button onClick={() => setEdited(true)}>Edit</Button>
+        {label}: {bytes(part.kind === "base64" ? (part.text.length * 3) / 4 : part.text.length)}, unchanged <Button onClick={() => setEdited(true)}>Edit</Button>
       </p>
     );
   }
@@ -125,7 +125,7 @@ function PartField({ label, part, onChange, placeholder, isLong = false }: PartF
       <Field label={label} hint={fault ?? undefined}>
         {isLong ? <textarea rows={5} {...field} /> : <input {...field} />}
       </Field>
-      <select aria-label={isLong ? "Type of the value" : "Type of the key"} value={part.kind} onChange={(event) => onChange({ ...part, kind: event.target.value as Kind })}>
+      <select aria-label={isLong ? "Value type" : "Key type"} value={part.kind} onChange={(event) => onChange({ ...part, kind: event.target.value as Kind })}>
         {KINDS.map((kind) => (
           <option key={kind} value={kind}>
             {KIND_NAMES[kind]}

@@ -61,11 +61,11 @@ const BYTES = { int: 4, long: 8 } as const;
 /** What is wrong with a part, in words; null when it can be sent. */
 export function faultOf({ kind, text: words }: Part): string | null {
   if (kind === "text") return null;
-  if (kind === "base64") return /^[A-Za-z0-9+/\s]*={0,2}\s*$/.test(words) && words.replace(/[\s=]/g, "").length % 4 !== 1 ? null : "This is not base64.";
+  if (kind === "base64") return /^[A-Za-z0-9+/\s]*={0,2}\s*$/.test(words) && words.replace(/[\s=]/g, "").length % 4 !== 1 ? null : "Enter valid base64.";
   const [least, most] = LIMITS[kind];
-  if (!/^-?\d+$/.test(words.trim())) return "This is not a whole number.";
+  if (!/^-?\d+$/.test(words.trim())) return "Enter an integer.";
   const number = BigInt(words.trim());
-  return number >= least && number <= most ? null : `A number of ${BYTES[kind]} bytes is from ${least} to ${most}.`;
+  return number >= least && number <= most ? null : `Enter an integer from ${least} to ${most}.`;
 }
 
 /** Big-endian, as Kafka's serializers write an Integer and a Long. */

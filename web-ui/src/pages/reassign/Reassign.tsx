@@ -97,7 +97,7 @@ function Planner({ topic: name, clusterId }: { topic: string; clusterId: string 
 
   return (
     <>
-      <Panel title="Goal">
+      <Panel title="Target">
         <div className={styles.goal}>
           <Field label="Replication factor">
             <input type="number" min={1} max={Object.keys(brokers).length} value={wanted} onChange={(event) => setReplicas(Math.max(1, Number(event.target.value) || 1))} />
@@ -139,7 +139,7 @@ function Planner({ topic: name, clusterId }: { topic: string; clusterId: string 
             usable < wanted ? (
               <Empty title={`Not enough brokers for ${plural(wanted, "replica")}`}>{plural(usable, "broker")} selected and up.</Empty>
             ) : (
-              <Empty title="No changes needed">The replicas match the goal and are evenly distributed.</Empty>
+              <Empty title="No changes needed">The replicas match the target and are evenly distributed.</Empty>
             )
           }
         />

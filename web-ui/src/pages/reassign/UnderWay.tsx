@@ -38,7 +38,7 @@ export function UnderWay({ clusterId }: { clusterId: string }) {
   ];
   return (
     <Panel title="In progress" note={moves.length === 0 ? "" : plural(moves.length, "partition")} flush>
-      <Table label="Reassignments in progress" columns={columns} count={moves.length} rowAt={(index) => moves[index]} {...(moves.length > VIRTUAL_FROM ? { height: 420 } : {})} empty={<Empty title="No reassignment in progress">An applied plan shows its progress here.</Empty>} />
+      <Table label="Reassignments in progress" columns={columns} count={moves.length} rowAt={(index) => moves[index]} {...(moves.length > VIRTUAL_FROM ? { height: 420 } : {})} empty={<Empty title="No reassignment in progress">Progress appears here after you apply a plan.</Empty>} />
       {cancelled !== null && (
         <Confirm
           title={`Cancel the reassignment of ${cancelled.topic_name}-${cancelled.partition_id}?`}
@@ -49,7 +49,7 @@ export function UnderWay({ clusterId }: { clusterId: string }) {
           change={reassign(clusterId, [{ topic_name: cancelled.topic_name, partition_id: cancelled.partition_id, replicas: null }])}
           onDone={() => void found.refetch()}
         >
-          <p>The partition keeps its previous replicas.{cancelled.adding_replicas.length > 0 && ` The new copies on broker ${cancelled.adding_replicas.join(", ")} are deleted.`}</p>
+          <p>The partition keeps its previous replicas.{cancelled.adding_replicas.length > 0 && ` The new replicas on broker ${cancelled.adding_replicas.join(", ")} are deleted.`}</p>
         </Confirm>
       )}
     </Panel>

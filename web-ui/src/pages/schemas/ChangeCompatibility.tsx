@@ -13,7 +13,7 @@ export function ChangeCompatibility({ subject, onClose }: { subject: Subject; on
   const cache = useQueryClient();
   const [choice, setChoice] = useState<Choice>(subject.compatibility);
   const options: { value: Choice; name: string }[] = LEVELS.map((level) => ({ value: level, name: level }));
-  if (subject.hasOwnCompatibility) options.push({ value: "default", name: "default of the registry" });
+  if (subject.hasOwnCompatibility) options.push({ value: "default", name: "registry default" });
   const isChange = choice === "default" || choice !== subject.compatibility || !subject.hasOwnCompatibility;
   return (
     <Confirm
@@ -25,7 +25,7 @@ export function ChangeCompatibility({ subject, onClose }: { subject: Subject; on
       command={`./taffrail schema config ${quoted(subject.name)} ${choice}`}
       onDone={() => void cache.invalidateQueries({ queryKey: SCHEMAS_KEY })}
     >
-      <Field label="Compatibility" hint={choice === "default" ? "The subject follows the registry again" : `With ${choice}, ${levelWords(choice)}. The versions that are there stay.`}>
+      <Field label="Compatibility" hint={choice === "default" ? "The subject uses the registry's default compatibility level." : `With ${choice}, ${levelWords(choice)}. Existing versions are not affected.`}>
         <Select label="Compatibility" value={choice} options={options} onChange={setChoice} />
       </Field>
     </Confirm>

@@ -41,8 +41,8 @@ export function DeleteSchemas({ name, versions, onClose }: { name: string; versi
       )}
       <p>
         {isPermanent
-          ? `Records with the schema ID ${ids.join(", ")} lose their schema, unless another subject has it. It cannot be undone.`
-          : `Records with the schema ID ${ids.join(", ")} can still be read. Programs that look for it by its version no longer find it.`}
+          ? `Records with schema ID ${ids.join(", ")} can no longer be deserialized, unless another subject uses the same schema. This cannot be undone.`
+          : `This is a soft delete: records with schema ID ${ids.join(", ")} can still be deserialized. Clients can no longer look up the schema by subject and version.`}
       </p>
     </Confirm>
   );

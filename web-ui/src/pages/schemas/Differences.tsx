@@ -17,7 +17,7 @@ export function Differences({ before, after }: { before: Side; after: Side }) {
   const found = old === null || now === null ? [] : differences(old, now);
   const lines = lineDifferences(readable(before.language, before.text), readable(after.language, after.text));
   const isSame = lines.every((line) => line.sign === "…");
-  if (isSame) return <p className="soft">No difference.</p>;
+  if (isSame) return <p className="soft">No differences.</p>;
   return (
     <div>
       {found.length === 0 ? (
@@ -30,7 +30,7 @@ export function Differences({ before, after }: { before: Side; after: Side }) {
                 <Tag tone={TONES[each.kind]}>{each.kind}</Tag>
               </span>
               <span>
-                <b className="mono">{each.path === "" ? "the whole" : each.path}</b> {each.words.join("; ")}
+                <b className="mono">{each.path === "" ? "(root)" : each.path}</b> {each.words.join("; ")}
               </span>
             </li>
           ))}

@@ -84,10 +84,10 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
           {suggestion.data !== undefined && (
             <div role="status">
               <p>
-                This schema fits the newest {plural(suggestion.data.records, "record")} in JSON of {suggestion.data.topic}. Change it as you like.
+                This schema was inferred from the newest {plural(suggestion.data.records, "JSON record")} in {suggestion.data.topic}. Edit it as needed.
               </p>
               {suggestion.data.notes.length > 0 && (
-                <ul className={styles.reasons} aria-label="Not certain">
+                <ul className={styles.reasons} aria-label="Inference notes">
                   {suggestion.data.notes.map((note) => (
                     <li key={note}>{note}</li>
                   ))}
@@ -106,7 +106,7 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
           <Field label="Schema">
             <textarea aria-label="Schema" rows={ROWS} value={text} onChange={(event) => setText(event.target.value)} spellCheck={false} placeholder='{"type": "record", "name": "Order", "fields": [{"name": "id", "type": "long"}]}' />
           </Field>
-          <Field label="References" hint={references === null ? "Write each as NAME=SUBJECT:VERSION" : "Registered schemas that this one uses, a line for each"}>
+          <Field label="References" hint={references === null ? "Use the format NAME=SUBJECT:VERSION" : "Registered schemas that this schema references, one per line"}>
             <textarea rows={Math.max(1, lines.split("\n").length)} value={lines} placeholder="io.example.Address=address-value:1" onChange={(event) => setLines(event.target.value)} spellCheck={false} />
           </Field>
         </div>
@@ -140,7 +140,7 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
           void navigate({ to: "/schemas/$subject", params: { subject: subject.name } });
         }}
       >
-        <p>{latest === undefined ? "It becomes the first version." : `It becomes the next version after ${latest.version}, which stays.`}</p>
+        <p>{latest === undefined ? "The schema becomes the first version of the subject." : `The schema becomes the next version. Version ${latest.version} remains available.`}</p>
       </Confirm>
     </div>
   );

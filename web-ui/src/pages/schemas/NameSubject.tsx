@@ -29,7 +29,7 @@ export function NameSubject({ onClose }: { onClose: () => void }) {
         </>
       }
     >
-      <Field label="Subject" hint="TOPIC-value for the values of a topic, TOPIC-key for its keys, or the name of a type that other schemas use">
+      <Field label="Subject" hint="TOPIC-value for the values of a topic, TOPIC-key for its keys, or the name of a type that other schemas reference">
         <input list={list} value={name} placeholder="orders-value" onChange={(event) => setName(event.target.value)} onKeyDown={(event) => event.key === "Enter" && subject !== "" && goOn()} spellCheck={false} autoComplete="off" />
         <datalist id={list}>
           {(topics.data?.items ?? []).map((topic) => (

@@ -12,13 +12,13 @@ const VIEWS: readonly View[] = ["Fields", "Text"];
 
 /** What stands beside the type says something else in each language. */
 const PRESENCE: Record<Language, { title: string; hint: string }> = {
-  AVRO: { title: "Default", hint: "what readers take where older records lack the field" },
-  JSON: { title: "Required", hint: "whether each record must have it" },
-  PROTOBUF: { title: "Number", hint: "what records have in place of the name" },
+  AVRO: { title: "Default", hint: "the value that readers use when a record lacks the field" },
+  JSON: { title: "Required", hint: "whether every record must contain the field" },
+  PROTOBUF: { title: "Number", hint: "the field number that identifies the field in serialized records" },
 };
 
 const columnsOf = (language: Language): Column<Field>[] => [
-  { key: "path", title: "Field", width: "minmax(180px, 1.4fr)", cell: (field) => (field.path === "" ? <span className="soft">the whole</span> : <b className="mono">{field.path}</b>) },
+  { key: "path", title: "Field", width: "minmax(180px, 1.4fr)", cell: (field) => (field.path === "" ? <span className="soft">(root)</span> : <b className="mono">{field.path}</b>) },
   { key: "type", title: "Type", width: "minmax(170px, 1.6fr)", cell: (field) => <span title={field.type}>{field.type}</span> },
   { key: "presence", ...PRESENCE[language], width: "minmax(120px, 1fr)", cell: (field) => <span className="soft">{field.presence}</span> },
   { key: "doc", title: "Documentation", width: "minmax(140px, 1.6fr)", cell: (field) => <span title={field.doc}>{field.doc}</span> },

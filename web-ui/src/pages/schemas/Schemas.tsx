@@ -31,11 +31,11 @@ const COLUMNS: Column<SubjectRow>[] = [
   },
   { key: "type", title: "Type", width: "110px", cell: (row) => LANGUAGE_NAMES[row.schemaType] },
   { key: "version", title: "Version", hint: "latest version", width: "76px", numeric: true, cell: (row) => row.version },
-  { key: "id", title: "ID", hint: "of the latest version; records carry it", width: "70px", numeric: true, cell: (row) => <span className="soft">{row.id}</span> },
+  { key: "id", title: "ID", hint: "schema ID of the latest version, as stored in records", width: "70px", numeric: true, cell: (row) => <span className="soft">{row.id}</span> },
   {
     key: "compatibility",
     title: "Compatibility",
-    hint: "what a new version must be compatible with",
+    hint: "compatibility level for new versions",
     width: "190px",
     cell: (row) => <span title={levelWords(row.compatibility)}>{row.hasOwnCompatibility ? row.compatibility : <span className="soft">{row.compatibility}</span>}</span>,
   },
@@ -99,7 +99,7 @@ export function Schemas() {
             height="calc(100vh - 168px)"
             empty={
               <Empty title={q === "" ? "No schemas yet" : `No subject matches “${q}”`}>
-                {q === "" && "Register one, or open a topic: its tab “Schema” infers one from the records."}
+                {q === "" && "Register a schema, or infer one from records on a topic's Schema tab."}
               </Empty>
             }
           />

@@ -47,7 +47,7 @@ export function SubjectPage() {
           <>
             {isEdited && versions.length > 0 && (
               <Link to="/schemas/$subject" params={{ subject: name }} className={styles.action}>
-                Back to the versions
+                Back to versions
               </Link>
             )}
             {!isEdited && (
@@ -68,7 +68,7 @@ export function SubjectPage() {
         {versions.length > 0 && latest === undefined && <Tag tone="warn">deleted</Tag>}
         {place !== null && (
           <span className="soft">
-            schema of the {place.part} of topic{" "}
+            {place.part === "keys" ? "key" : "value"} schema of topic{" "}
             {topic.problem === null ? (
               <Link to="/topics/$topic/schema" params={{ topic: place.topic }}>
                 {place.topic}

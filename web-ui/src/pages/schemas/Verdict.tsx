@@ -25,13 +25,13 @@ const FOR_PROGRAMS = /^(oldSchemaVersion|oldSchema|compatibility): /;
 /** Whether a draft could be registered, and why not. */
 export function Verdict({ subject, known, isEmpty, isPending, error, objections }: VerdictProps) {
   const rule = `Compatibility ${subject.compatibility}: ${levelWords(subject.compatibility)}.`;
-  if (subject.mode !== WRITABLE) return <Status signal="warn">The subject takes no new schemas: its mode is {subject.mode}</Status>;
-  if (isEmpty) return <p className="soft">Write a schema, or open a file. It is checked while you type.</p>;
-  if (known !== null) return <p className="soft">This is version {known}. Change it, and it is checked while you type.</p>;
+  if (subject.mode !== WRITABLE) return <Status signal="warn">Schemas cannot be registered: the subject's mode is {subject.mode}</Status>;
+  if (isEmpty) return <p className="soft">Enter a schema, or open a file. The schema is validated as you type.</p>;
+  if (known !== null) return <p className="soft">This is version {known}. Your changes are validated as you type.</p>;
   if (error !== null && !isPending) {
     return (
       <div className={styles.verdict} role="status">
-        <Status signal="bad">{error instanceof Refused && error.problem.status !== INVALID ? "It cannot be checked" : "This is not a valid schema"}</Status>
+        <Status signal="bad">{error instanceof Refused && error.problem.status !== INVALID ? "The schema could not be checked" : "This is not a valid schema"}</Status>
         <p>{error instanceof Refused ? error.problem.detail : error.message}</p>
       </div>
     );
@@ -40,15 +40,15 @@ export function Verdict({ subject, known, isEmpty, isPending, error, objections 
   if (objections.length === 0) {
     return (
       <div className={styles.verdict} role="status">
-        <Status signal="ok">It can be registered</Status>
-        <p className="soft">{subject.versions.length === 0 ? "It would be the first version." : rule}</p>
+        <Status signal="ok">The schema can be registered</Status>
+        <p className="soft">{subject.versions.length === 0 ? "It will be the first version." : rule}</p>
       </div>
     );
   }
   const version = objections.find((each) => each.startsWith("oldSchemaVersion: "))?.slice("oldSchemaVersion: ".length);
   return (
     <div className={styles.verdict} role="status">
-      <Status signal="bad">It would be refused{version !== undefined && `: it does not go with version ${version}`}</Status>
+      <Status signal="bad">The schema is incompatible{version !== undefined && ` with version ${version}`}</Status>
       <ul className={styles.reasons} aria-label="Reasons">
         {objections
           .filter((each) => !FOR_PROGRAMS.test(each))

@@ -24,14 +24,14 @@ export function AddAcl({ clusterId, user, onClose, onDone }: { clusterId: string
     permission,
   };
   return (
-    <Confirm title={user === "*" ? "Add an ACL for everybody" : `Add an ACL for ${user}`} open onClose={onClose} action="Add ACL" change={isWhole ? addAcl(clusterId, acl) : null} onDone={onDone}>
+    <Confirm title={user === "*" ? "Add an ACL for all users" : `Add an ACL for ${user}`} open onClose={onClose} action="Add ACL" change={isWhole ? addAcl(clusterId, acl) : null} onDone={onDone}>
       <div className={styles.form}>
-        <Segmented label="Permission" value={permission} options={PERMISSIONS} names={{ ALLOW: "may", DENY: "may not" }} onChange={setPermission} />
+        <Segmented label="Permission" value={permission} options={PERMISSIONS} names={{ ALLOW: "Allow", DENY: "Deny" }} onChange={setPermission} />
         <ResourceFields value={wanted} onChange={setWanted} />
         {wanted.type !== "CLUSTER" && (
-          <Segmented label="The name is" value={pattern} options={PATTERNS} names={{ LITERAL: "exactly this name, or * for all", PREFIXED: "all names that begin so" }} onChange={setPattern} />
+          <Segmented label="Pattern type" value={pattern} options={PATTERNS} names={{ LITERAL: "Literal (* matches all)", PREFIXED: "Prefixed" }} onChange={setPattern} />
         )}
-        <Field label="From" hint="An address, a range such as 10.0.0.0/8, or * for anywhere">
+        <Field label="Host" hint="An IP address, a CIDR range such as 10.0.0.0/8, or * for any host">
           <input value={host} onChange={(event) => setHost(event.target.value.trim())} spellCheck={false} autoComplete="off" />
         </Field>
       </div>

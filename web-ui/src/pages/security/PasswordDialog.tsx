@@ -19,11 +19,11 @@ export function PasswordDialog({ clusterId, user = "", onClose, onDone }: { clus
       onDone={onDone}
     >
       {isNew && (
-        <Field label="User" hint="As Kafka clients and people sign in">
+        <Field label="User" hint="The name for SASL authentication and for signing in to the dashboard">
           <input value={name} onChange={(event) => setName(event.target.value.trim())} spellCheck={false} autoComplete="off" />
         </Field>
       )}
-      <Field label="Password" hint={isNew ? "Give it to the user; nobody can read it later" : "Connections and sessions with the old password end"}>
+      <Field label="Password" hint={isNew ? "The password cannot be retrieved later" : "Connections and sessions that use the old password are closed"}>
         <input type="password" value={password} onChange={(event) => setTyped(event.target.value)} autoComplete="new-password" />
       </Field>
     </Confirm>

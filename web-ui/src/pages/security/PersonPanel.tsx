@@ -19,10 +19,10 @@ interface Asked {
 }
 
 const SHOWN: Column<Acl>[] = [
-  { key: "permission", title: "Permission", width: "92px", cell: (acl) => <Tag tone={acl.permission === "DENY" ? "bad" : "ok"}>{acl.permission === "DENY" ? "may not" : "may"}</Tag> },
+  { key: "permission", title: "Permission", width: "92px", cell: (acl) => <Tag tone={acl.permission === "DENY" ? "bad" : "ok"}>{acl.permission === "DENY" ? "Deny" : "Allow"}</Tag> },
   { key: "operation", title: "Operation", width: "150px", cell: (acl) => acl.operation },
   { key: "resource", title: "Resource", width: "minmax(200px, 1.6fr)", cell: resourceWords },
-  { key: "host", title: "From", width: "120px", cell: (acl) => (acl.host === "*" ? <span className="soft">anywhere</span> : acl.host) },
+  { key: "host", title: "Host", width: "120px", cell: (acl) => (acl.host === "*" ? <span className="soft">any</span> : acl.host) },
 ];
 
 /** What one user may do, with the user's password and API keys. */
@@ -40,7 +40,7 @@ export function PersonPanel(props: { person: Person; clusterId: string; hasAutho
     cell: (acl) => (
       <Button
         look="quiet"
-        onClick={() => setAsked({ title: "Remove this ACL?", text: `${acl.principal} ${acl.permission === "DENY" ? "may not" : "may"} ${acl.operation} ${resourceWords(acl)}.`, action: "Remove ACL", change: removeAcl(clusterId, acl) })}
+        onClick={() => setAsked({ title: "Remove this ACL?", text: `${acl.permission === "DENY" ? "Deny" : "Allow"} ${acl.operation} on ${resourceWords(acl)} for ${acl.principal}.`, action: "Remove ACL", change: removeAcl(clusterId, acl) })}
         aria-label={`Remove: ${acl.operation} ${resourceWords(acl)}`}
       >
         Remove
@@ -49,7 +49,7 @@ export function PersonPanel(props: { person: Person; clusterId: string; hasAutho
   };
   return (
     <Panel
-      title={isEverybody ? "Everybody" : person.name}
+      title={isEverybody ? "All users" : person.name}
       flush
       actions={
         mayChange && (
@@ -60,7 +60,7 @@ export function PersonPanel(props: { person: Person; clusterId: string; hasAutho
                 <Button onClick={() => setDialog("password")}>{person.hasPassword ? "New password" : "Set password"}</Button>
                 <Button
                   onClick={() =>
-                    setAsked({ title: `Create an API key for ${person.name}?`, text: "Programs sign in over HTTP with it. It is shown once.", action: "Create key", change: createKey(clusterId, person.name) })
+                    setAsked({ title: `Create an API key for ${person.name}?`, text: "HTTP clients use the key to authenticate as this user. It is shown only once.", action: "Create key", change: createKey(clusterId, person.name) })
                   }
                 >
                   New API key
@@ -71,7 +71,7 @@ export function PersonPanel(props: { person: Person; clusterId: string; hasAutho
               <Button
                 look="danger"
                 onClick={() =>
-                  setAsked({ title: `Delete the password of ${person.name}?`, text: "The user cannot sign in any more. ACLs and API keys stay.", action: "Delete password", change: deleteUser(clusterId, person.name) })
+                  setAsked({ title: `Delete the password of ${person.name}?`, text: "The user can no longer authenticate with a password. ACLs and API keys are not affected.", action: "Delete password", change: deleteUser(clusterId, person.name) })
                 }
               >
                 Delete password
@@ -86,10 +86,10 @@ export function PersonPanel(props: { person: Person; clusterId: string; hasAutho
         <ul className={styles.keys}>
           {person.keys.map((key) => (
             <li key={key.id}>
-              API key <code>{key.id}</code> {key.expires_at === null ? "does not end" : `until ${key.expires_at}`}
+              API key <code>{key.id}</code> {key.expires_at === null ? "does not expire" : `expires ${key.expires_at}`}
               {mayChange && (
-                <Button look="quiet" onClick={() => setAsked({ title: `Withdraw API key ${key.id}?`, text: "Programs that use it are refused at once.", action: "Withdraw key", change: deleteKey(clusterId, key.id) })}>
-                  Withdraw
+                <Button look="quiet" onClick={() => setAsked({ title: `Revoke API key ${key.id}?`, text: "Requests that use this key are rejected immediately.", action: "Revoke key", change: deleteKey(clusterId, key.id) })}>
+                  Revoke
                 </Button>
               )}
             </li>
@@ -116,7 +116,7 @@ export function PersonPanel(props: { person: Person; clusterId: string; hasAutho
       )}
       {made?.key != null && (
         <Dialog title={`API key for ${made.user_name}`} open onClose={() => setMade(null)} footer={<Button onClick={() => setMade(null)}>Close</Button>}>
-          <p>Copy it now: it cannot be shown again. Programs send it in the header X-API-Key.</p>
+          <p>Copy the key now. It cannot be shown again. Clients send it in the X-API-Key header.</p>
           <Code text={made.key} label="API key" />
         </Dialog>
       )}

@@ -27,7 +27,7 @@ export function Question({ user: chosen }: { user: string }) {
     }
   };
   return (
-    <Panel title="Who may do what?">
+    <Panel title="Check a permission">
       <form className={styles.question} onSubmit={(event) => void ask(event)}>
         <Field label="User">
           <input value={user} onChange={(event) => setUser(event.target.value.trim())} required spellCheck={false} autoComplete="off" />
@@ -39,7 +39,7 @@ export function Question({ user: chosen }: { user: string }) {
       {verdict !== null && (
         <div role="status" className={styles.verdict}>
           <p>
-            <Shape signal={verdict.isAllowed ? "ok" : "bad"} size={11} /> <b>{verdict.isAllowed ? "Yes." : "No."}</b> {verdict.why}
+            <Shape signal={verdict.isAllowed ? "ok" : "bad"} size={11} /> <b>{verdict.isAllowed ? "Allowed." : "Denied."}</b> {verdict.why}
           </p>
           <ul>
             {verdict.acls.map((acl) => (

@@ -22,7 +22,7 @@ const route = getRouteApi("/security");
 const NO_AUTHORIZER = 40_002;
 
 const COLUMNS: Column<Person>[] = [
-  { key: "name", title: "User", width: "minmax(150px, 1.4fr)", cell: (person) => <b>{person.name === "*" ? "everybody" : person.name}</b> },
+  { key: "name", title: "User", width: "minmax(150px, 1.4fr)", cell: (person) => <b>{person.name === "*" ? "all users (*)" : person.name}</b> },
   { key: "password", title: "Password", width: "96px", cell: (person) => (person.hasPassword ? <Tag>set</Tag> : <span className="soft">none</span>) },
   { key: "acls", title: "ACLs", width: "64px", numeric: true, cell: (person) => person.acls.length },
   { key: "keys", title: "API keys", width: "80px", numeric: true, cell: (person) => person.keys.length },
@@ -65,8 +65,8 @@ export function Security() {
       <div className={styles.page}>
         {isOpen && (
           <Panel>
-            <Empty title="Every client that gets in may do everything">
-              This cluster has no authorizer. Add the first user, then set <code>authorizer.class.name</code> and <code>super.users</code> on all nodes.
+            <Empty title="Authorization is disabled">
+              No authorizer is configured, so every client can perform all operations. Add the first user, then set <code>authorizer.class.name</code> and <code>super.users</code> on all nodes.
             </Empty>
           </Panel>
         )}

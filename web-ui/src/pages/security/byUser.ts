@@ -24,10 +24,10 @@ export function byUser(users: User[], acls: Acl[], keys: ApiKey[]): Person[] {
   return [...people.values()].toSorted((left, right) => left.name.localeCompare(right.name));
 }
 
-/** An ACL's resource in words: "topics that begin with ord". */
+/** An ACL's resource in words: "topics with prefix ord". */
 export function resourceWords({ resource_type: type, resource_name: name, pattern_type: pattern }: Pick<Acl, "resource_type" | "resource_name" | "pattern_type">): string {
   if (type === "CLUSTER") return "the cluster";
   const kind = type.toLowerCase().replaceAll("_", " ");
-  if (pattern === "PREFIXED") return `${kind}s that begin with ${name}`;
+  if (pattern === "PREFIXED") return `${kind}s with prefix ${name}`;
   return name === "*" ? `all ${kind}s` : `${kind} ${name}`;
 }

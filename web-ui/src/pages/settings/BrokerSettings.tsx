@@ -61,7 +61,7 @@ export function BrokerSettings() {
             keyAt={(index) => rows[index]?.name ?? index}
             height="calc(100vh - 168px)"
             onRow={setEdited}
-            empty={<Empty title={q === "" ? "No setting was set" : `No setting matches “${q}”`} />}
+            empty={<Empty title={q === "" ? "All settings have their default values" : `No setting matches “${q}”`} />}
           />
         </Panel>
       )}
@@ -91,13 +91,13 @@ function columns(onEdit: (row: SettingRow) => void): Column<SettingRow>[] {
     {
       key: "edit",
       title: "Change",
-      hint: "whether it can be changed while brokers run",
+      hint: "whether the setting can be changed without a restart",
       width: "84px",
       numeric: true,
       cell: (row) =>
         row.about.is_read_only ? (
-          <span className="soft" title="Read from the broker's properties when it starts">
-            at start
+          <span className="soft" title="Read from the broker's properties file at startup">
+            read-only
           </span>
         ) : (
           <Button look="quiet" className={styles.change} onClick={() => onEdit(row)} aria-label={`Change ${row.name}`}>
@@ -136,7 +136,7 @@ function AboutSetting({ row, onClose }: { row: SettingRow; onClose: () => void }
       <p>
         <Value row={row} />
       </p>
-      <p>Brokers read it when they start, from their properties.</p>
+      <p>This setting is read-only. Brokers read it from their properties file at startup.</p>
     </Dialog>
   );
 }
@@ -160,7 +160,7 @@ function EditBrokerSetting(props: { row: SettingRow; broker: string | undefined;
       {row.about.documentation !== null && <p className={styles.documentation}>{row.about.documentation}</p>}
       {own.length > 0 && (
         <p className={styles.own}>
-          {own.map((setting) => `Broker ${setting.broker_id} has its own value, ${setting.value}`).join("; ")}: a change for all brokers has no effect there.
+          {own.map((setting) => `Broker ${setting.broker_id} overrides this setting with ${setting.value}`).join("; ")}. Overrides take precedence over the value for all brokers.
         </p>
       )}
     </EditSetting>

@@ -52,7 +52,7 @@ function Rows({ answer }: { answer: SqlAnswer }) {
       })),
     [answer],
   );
-  return <Table label="Result" columns={columns} count={answer.rows.length} rowAt={(index) => answer.rows[index]} height="60vh" empty={<Empty title="No rows">Nothing matches the statement.</Empty>} />;
+  return <Table label="Result" columns={columns} count={answer.rows.length} rowAt={(index) => answer.rows[index]} height="60vh" empty={<Empty title="No rows">The query returned no rows.</Empty>} />;
 }
 
 function Shown({ cell }: { cell: Cell }) {

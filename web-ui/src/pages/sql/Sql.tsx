@@ -62,7 +62,7 @@ export function Sql() {
 
   return (
     <>
-      <PageHead title="SQL">A topic is a table, and the members of its JSON are columns. Statements only read.</PageHead>
+      <PageHead title="SQL">Query topics as tables, with JSON fields as columns. Queries are read-only.</PageHead>
       <div className={styles.page}>
         <div className={styles.stack}>
           <Panel
@@ -85,7 +85,7 @@ export function Sql() {
               </>
             }
           >
-            <Field label="SQL" hint={`${MODIFIER} Enter runs it. Names such as "page-views" need double quotes, and so does the column "offset".`}>
+            <Field label="SQL" hint={`${MODIFIER} Enter runs the statement. Use double quotes for names such as "page-views" and for the "offset" column.`}>
               <textarea
                 ref={editor}
                 rows={Math.max(5, text.split("\n").length + 1)}
@@ -114,7 +114,7 @@ export function Sql() {
             </Panel>
           )}
           {!answer.isFetching && fault === null && answer.data !== undefined && <Result answer={answer.data} />}
-          {!answer.isFetching && fault === null && answer.data === undefined && sql !== undefined && <Empty title="Stopped">Run the statement again to get an answer.</Empty>}
+          {!answer.isFetching && fault === null && answer.data === undefined && sql !== undefined && <Empty title="Stopped">Run the statement again to get a result.</Empty>}
         </div>
         <TopicNames onTopic={insert} />
       </div>
@@ -125,7 +125,7 @@ export function Sql() {
 function Examples({ onRun }: { onRun: (sql: string) => void }) {
   const topic = useTopicNames("").names[0] ?? "orders";
   return (
-    <Panel title="Examples" note="a click runs one">
+    <Panel title="Examples" note="click to run">
       <ul className={styles.examples}>
         {examplesFor(topic).map(({ name, sql }) => (
           <li key={name}>

@@ -15,7 +15,7 @@ export function csvOf({ columns, rows }: SqlAnswer): string {
 }
 
 export function answerWords({ rows, more, records }: SqlAnswer): string {
-  return `${more ? "the first " : ""}${plural(rows.length, "row")}${more ? ", there are more" : ""}; ${plural(records, "record")} read`;
+  return `${more ? "the first " : ""}${plural(rows.length, "row")}${more ? " (truncated)" : ""}; ${plural(records, "record")} read`;
 }
 
 /** Times are as wide as they are, and texts take what is left. */

@@ -46,9 +46,9 @@ export interface Example {
 export function examplesFor(topic: string): Example[] {
   const table = tableName(topic);
   return [
-    { name: "The newest records", sql: `select * from ${table} order by timestamp desc limit 100` },
-    { name: "Its columns", sql: `describe ${table}` },
-    { name: "Records per minute of the last hour", sql: `select date_trunc('minute', timestamp) as minute, count(*) as records\nfrom ${table}\nwhere timestamp > now() - interval 1 hour\ngroup by 1 order by 1` },
-    { name: "The most frequent keys", sql: `select key, count(*) as records\nfrom ${table}\ngroup by 1 order by 2 desc limit 20` },
+    { name: "Newest records", sql: `select * from ${table} order by timestamp desc limit 100` },
+    { name: "Columns", sql: `describe ${table}` },
+    { name: "Records per minute in the last hour", sql: `select date_trunc('minute', timestamp) as minute, count(*) as records\nfrom ${table}\nwhere timestamp > now() - interval 1 hour\ngroup by 1 order by 1` },
+    { name: "Most frequent keys", sql: `select key, count(*) as records\nfrom ${table}\ngroup by 1 order by 2 desc limit 20` },
   ];
 }

@@ -13,7 +13,7 @@ import { SOURCES } from "../settings/sources";
 import { inWords } from "./settingWords";
 import { useTopic } from "./TopicPage";
 
-/** The value without the setting on this topic. */
+/** The the value that applies without a topic-level override. */
 function defaultOf(setting: Setting): string | null {
   return setting.synonyms.find((each) => each.source !== "DYNAMIC_TOPIC_CONFIG")?.value ?? null;
 }
@@ -74,7 +74,7 @@ const SHOWN: Column<Setting>[] = [
       </span>
     ),
   },
-  { key: "default", title: "Default", hint: "value without the setting on this topic", width: "minmax(130px, 1fr)", cell: (setting) => <span className="soft">{isOwn(setting) ? defaultOf(setting) : "–"}</span> },
+  { key: "default", title: "Default", hint: "the value that applies without a topic-level override", width: "minmax(130px, 1fr)", cell: (setting) => <span className="soft">{isOwn(setting) ? defaultOf(setting) : "–"}</span> },
   { key: "source", title: "Source", width: "130px", cell: (setting) => <Tag tone={isOwn(setting) ? "accent" : "plain"}>{SOURCES[setting.source] ?? setting.source}</Tag> },
 ];
 

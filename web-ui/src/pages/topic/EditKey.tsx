@@ -58,13 +58,13 @@ export function EditKey({ topic, record, onClose, onDone }: EditKeyProps) {
         </Field>
       )}
       {before === null ? (
-        <p>The value is not text, so it can only be deleted here.</p>
+        <p>The value is binary and cannot be edited here. You can delete the key.</p>
       ) : (
         <Field label="Value">
           <textarea className="mono" rows={VALUE_ROWS} value={value} disabled={isDeleted} onChange={(event) => setValue(event.target.value)} spellCheck={false} />
         </Field>
       )}
-      {headers > 0 && !isDeleted && <p className="soft">The new record will not have the {plural(headers, "header")} of this one.</p>}
+      {headers > 0 && !isDeleted && <p className="soft">The new record will not include this record's {plural(headers, "header")}.</p>}
       {record !== null && (
         <label>
           <input type="checkbox" checked={isDeleted} onChange={(event) => setDeleted(event.target.checked)} /> Delete this key (writes a tombstone)

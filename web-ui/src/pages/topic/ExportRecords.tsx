@@ -55,12 +55,12 @@ export function ExportRecords({ topic, reader, shown, query = { from: "earliest"
         setProgress({ records, share: portion.share });
         if (stop.signal.aborted) break;
         if ((records >= EXPORT_RECORDS_MAX || chars >= EXPORT_CHARS_MAX) && portion.share < 1) {
-          end = ", the limit of an export: narrow the selection, or read the rest with curl";
+          end = ". The export limit was reached: narrow the selection, or read the rest with curl";
           break;
         }
       }
     } catch (failure) {
-      if (!stop.signal.aborted) end = `, then failed: ${failure instanceof Refused ? failure.problem.detail : String(failure)}`;
+      if (!stop.signal.aborted) end = `. The export then failed: ${failure instanceof Refused ? failure.problem.detail : String(failure)}`;
     }
     running.current = null;
     setProgress(null);

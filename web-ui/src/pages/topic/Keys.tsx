@@ -97,7 +97,7 @@ function TopKeys({ sample }: { sample: KeySample }) {
     { key: "records", title: "Records", width: "68px", numeric: true, cell: (share) => grouped(share.records) },
     { key: "share", title: "Share", width: "64px", numeric: true, cell: (share) => percent(share.records, sample.records) },
     { key: "bytes", title: "Bytes", width: "72px", numeric: true, cell: (share) => bytes(share.bytes) },
-    { key: "partitions", title: "Partition", hint: "records of a key in several partitions have no order", width: "70px", numeric: true, cell: (share) => <span title={share.partitions.join(", ")}>{share.partitions.slice(0, 3).join(", ") + (share.partitions.length > 3 ? ", …" : "")}</span> },
+    { key: "partitions", title: "Partition", hint: "records with the same key are not ordered across partitions", width: "70px", numeric: true, cell: (share) => <span title={share.partitions.join(", ")}>{share.partitions.slice(0, 3).join(", ") + (share.partitions.length > 3 ? ", …" : "")}</span> },
   ];
   return (
     <Panel title="Most frequent keys" note={sample.distinctKeys > sample.top.length ? `${sample.top.length} of ${grouped(sample.distinctKeys)}` : undefined} flush>

@@ -55,7 +55,7 @@ export function LongText({ pieces, label, size, copied, isTable = false }: LongT
       <Copy text={copied}>{isTable ? "Copy as base64" : "Copy"}</Copy>
       {!isWhole && (
         <p>
-          This is the beginning.{" "}
+          Only the beginning is shown.{" "}
           <Button onClick={showAll} disabled={isContinued}>
             {isContinued ? "Showing …" : `Show all (${size})`}
           </Button>

@@ -99,7 +99,7 @@ const OFFSETS: Column<Row> = { key: "records", title: "Offsets", hint: "end − 
 const COMPACTION: Column<Row> = {
   key: "dirty",
   title: "Not compacted",
-  hint: "part of the closed segments that compaction has not been through",
+  hint: "dirty ratio: the share of closed segments that has not been compacted",
   width: "110px",
   numeric: true,
   cell: ({ partition: { compaction } }) =>
@@ -128,7 +128,7 @@ function columns(brokers: number[], isCompacted: boolean): Column<Row>[] {
         },
       }),
     ),
-    { key: "epoch", title: "Epoch", hint: "leader epoch: rises with each election", width: "62px", numeric: true, sortable: true, cell: ({ partition }) => partition.leaderEpoch },
+    { key: "epoch", title: "Epoch", hint: "leader epoch: increases with each election", width: "62px", numeric: true, sortable: true, cell: ({ partition }) => partition.leaderEpoch },
     { key: "lag", title: "Follower lag", width: "minmax(160px, 1fr)", numeric: true, sortable: true, cell: ({ partition }) => <FollowerLag partition={partition} /> },
     { key: "start", title: "Start", width: "minmax(110px, 1fr)", numeric: true, cell: ({ partition }) => <span className="soft">{grouped(partition.startOffset)}</span> },
     { key: "end", title: "End", width: "minmax(110px, 1fr)", numeric: true, cell: ({ partition }) => grouped(partition.endOffset) },

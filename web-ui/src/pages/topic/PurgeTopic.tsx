@@ -31,7 +31,7 @@ export function firstKept(until: Until, detail: string, nowMs: number): string |
 const COLUMNS: Column<DeletedRecords>[] = [
   { key: "partition", title: "Partition", width: "60px", numeric: true, cell: (log) => <b>{log.partition_id}</b> },
   { key: "records", title: "Deleted", width: "minmax(90px, 1fr)", numeric: true, cell: (log) => grouped(log.records_count) },
-  { key: "start", title: "New start", hint: "the first offset that stays", width: "minmax(90px, 1fr)", numeric: true, cell: (log) => grouped(log.new_start_offset) },
+  { key: "start", title: "New start", hint: "the new log start offset", width: "minmax(90px, 1fr)", numeric: true, cell: (log) => grouped(log.new_start_offset) },
 ];
 
 /** Deletes the oldest records. The server counts them first, and exactly those are deleted. */
@@ -72,13 +72,13 @@ export function PurgeTopic({ topic, onClose }: { topic: TopicDetail; onClose: ()
           <Select label="Delete" value={until} options={UNTIL} onChange={setUntil} />
         </Field>
         {until !== "all" && (
-          <Field label={until === "time" ? "Time" : "Offset"} hint={until === "time" ? `For example ${TIME_EXAMPLES}` : "The first record that stays"}>
+          <Field label={until === "time" ? "Time" : "Offset"} hint={until === "time" ? `For example ${TIME_EXAMPLES}` : "The offset of the first record to keep"}>
             <input value={detail} onChange={(event) => setDetail(event.target.value)} spellCheck={false} autoComplete="off" />
           </Field>
         )}
         {topic.partitions > 1 && (
-          <Field label="Of">
-            <Select label="Of" value={partition} options={partitions} onChange={setPartition} />
+          <Field label="Partition">
+            <Select label="Partition" value={partition} options={partitions} onChange={setPartition} />
           </Field>
         )}
       </div>
@@ -88,10 +88,10 @@ export function PurgeTopic({ topic, onClose }: { topic: TopicDetail; onClose: ()
       {isAny && (
         <>
           <p role="status">
-            This deletes {topic.cleanupPolicy.includes("compact") && "up to "}<b>{plural(counted.records_count, "record")}</b> on all replicas. It cannot be undone. The topic and its settings stay, and consumers that have not read these records skip them.
+            This deletes {topic.cleanupPolicy.includes("compact") && "up to "}<b>{plural(counted.records_count, "record")}</b> on all replicas. This cannot be undone. The topic and its settings are kept. Consumers that have not read these records will miss them.
           </p>
           <div className={styles.plan}>
-            <Table label="Records that are deleted" columns={COLUMNS} count={shortened.length} rowAt={(index) => shortened[index]} rowHeight={30} />
+            <Table label="Records to delete" columns={COLUMNS} count={shortened.length} rowAt={(index) => shortened[index]} rowHeight={30} />
           </div>
         </>
       )}

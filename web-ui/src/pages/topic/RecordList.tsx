@@ -86,7 +86,7 @@ export function RecordList({ list }: { list: ListProps }) {
 }
 
 function adviceFor(hasStart: boolean, partition: number | undefined, to: string | undefined): string {
-  if (to !== undefined) return `The range ends at ${shownTime(to)}. Start earlier, or end later.`;
-  if (hasStart) return partition === undefined ? "Start earlier." : "Start earlier, or select all partitions.";
-  return partition === undefined ? "The topic is empty. Produce adds a record." : "This partition is empty.";
+  if (to !== undefined) return `The range ends at ${shownTime(to)}. Choose an earlier start or a later end.`;
+  if (hasStart) return partition === undefined ? "Choose an earlier start." : "Choose an earlier start, or select all partitions.";
+  return partition === undefined ? "The topic is empty. Use Produce to add a record." : "This partition is empty.";
 }

@@ -14,7 +14,7 @@ export function RecordPage() {
   if (!/^\d+$/.test(partition) || !/^\d+$/.test(offset)) {
     return (
       <Panel>
-        <Empty title="No such record">The address of a record ends with its partition and its offset, as in records/0/42.</Empty>
+        <Empty title="Record not found">A record's URL must end with its partition and offset, for example records/0/42.</Empty>
       </Panel>
     );
   }

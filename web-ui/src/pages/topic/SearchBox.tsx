@@ -3,12 +3,12 @@ import { Button } from "../../design/Controls";
 import styles from "./Records.module.css";
 
 const EXAMPLES: [expression: string, meaning: string][] = [
-  ["refund failed", "a text in the key, the value or a header, in any case"],
+  ["refund failed", "text in the key, the value or a header (case-insensitive)"],
   ["key=c-42", "records with this key; only their partition is read"],
-  ["key_prefix=c-", "keys that begin like this"],
+  ["key_prefix=c-", "keys with this prefix"],
   ["/customer/id=42", "a field of a JSON value; also with !=, >, >=, < and <="],
-  ["header.trace=7f3a", "a header"],
-  ["key=c-42 && /total>100", "both"],
+  ["header.trace=7f3a", "a header value"],
+  ["key=c-42 && /total>100", "both conditions"],
 ];
 
 /** A search begins when it is sent, since it may read a whole topic. */
@@ -31,7 +31,7 @@ export function SearchBox({ value, isTail, onSearch }: { value: string | undefin
         enterKeyHint="search"
         data-search
         aria-label="Search records"
-        placeholder={`${isTail ? "Filter" : "Search"}: a text, key=K or /json/field=V`}
+        placeholder={`${isTail ? "Filter" : "Search"}: text, key=K or /json/field=V`}
         value={text}
         spellCheck={false}
         autoComplete="off"

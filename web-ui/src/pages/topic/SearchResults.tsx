@@ -35,9 +35,9 @@ export function SearchResults({ list }: { list: ListProps }) {
   const isWhole = from === undefined && to === undefined && query.partition === undefined;
   const searchWhole = () => void navigate({ search: (old) => ({ ...old, from: undefined, to: undefined, partition: undefined }) });
   const advice =
-    isWhole ? "The whole topic was searched. Examples shows what can be searched for."
+    isWhole ? "The whole topic was searched. See Examples for the search syntax."
     : <Button onClick={searchWhole}>Search the whole topic</Button>;
-  if (run.phase === "failed" && run.found.length === 0 && run.problem?.status === 400) return <ProblemNote problem={{ ...run.problem, title: "This search is not possible" }} />;
+  if (run.phase === "failed" && run.found.length === 0 && run.problem?.status === 400) return <ProblemNote problem={{ ...run.problem, title: "Invalid search" }} />;
   return (
     <Panel
       title={`${plural(run.found.length, "record")} found`}
@@ -47,7 +47,7 @@ export function SearchResults({ list }: { list: ListProps }) {
           {isNarrowed && (
             <span>
               in {read.length === 1 ? "partition" : "partitions"} {read.join(" and ")}, where this key belongs{" "}
-              <Button look="quiet" title="Producers with a partitioner of their own may write a key to any partition" onClick={() => void navigate({ search: (old) => ({ ...old, partition: "*" as const }), replace: true })}>
+              <Button look="quiet" title="Producers with a custom partitioner can write a key to any partition" onClick={() => void navigate({ search: (old) => ({ ...old, partition: "*" as const }), replace: true })}>
                 Search all partitions
               </Button>
             </span>

@@ -59,7 +59,7 @@ export function Tail({ list }: { list: ListProps }) {
     buffer.current.isPaused = shall;
     setPaused(shall);
   };
-  if (check.error instanceof Refused) return <ProblemNote problem={{ ...check.error.problem, title: "This filter is not possible" }} />;
+  if (check.error instanceof Refused) return <ProblemNote problem={{ ...check.error.problem, title: "Invalid filter" }} />;
   return (
     <Panel
       title={<Status signal={state.state !== "live" ? "off" : isPaused ? "warn" : "ok"}>{isPaused ? "paused" : WORDS[state.state]}</Status>}

@@ -46,7 +46,7 @@ export function TimeField({ label, value, onChange }: TimeFieldProps) {
       <input ref={picker} type="datetime-local" step={1} className={styles.picker} tabIndex={-1} aria-hidden="true" value={pickerValue(value)} onChange={(event) => event.target.value !== "" && take(event.target.value)} />
       {refused !== null && (
         <small id={message} role="alert">
-          “{refused}” is not a time: try {TIME_EXAMPLES}
+          “{refused}” is not a valid time. Try {TIME_EXAMPLES}
         </small>
       )}
     </span>

@@ -30,7 +30,7 @@ export function TopicGroups() {
         columns={COLUMNS}
         count={rows.length}
         rowAt={(index) => rows[index]}
-        empty={<Empty title="No consumer groups">Groups are listed here once they commit an offset of this topic.</Empty>}
+        empty={<Empty title="No consumer groups">Groups are listed here once they commit an offset for this topic.</Empty>}
       />
     </Panel>
   );

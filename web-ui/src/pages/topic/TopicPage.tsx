@@ -167,7 +167,7 @@ function DeleteTopic({ topic, isOpen, onClose }: { topic: TopicDetail; isOpen: b
       onDone={() => void navigate({ to: "/topics" })}
     >
       <p>
-        This deletes {plural(topic.partitions, "partition")} {topic.sizeBytes != null && `with ${bytes(topic.sizeBytes)} of records `}on all replicas. It cannot be undone.
+        This deletes {plural(topic.partitions, "partition")} {topic.sizeBytes != null && `with ${bytes(topic.sizeBytes)} of records `}on all replicas. This cannot be undone.
         {readers.length > 0 && ` ${plural(readers.length, "consumer group")} ${readers.length === 1 ? "reads" : "read"} this topic: ${readers.slice(0, 5).join(", ")}${readers.length > 5 ? ", …" : ""}.`}
       </p>
       <label className={styles.typed}>

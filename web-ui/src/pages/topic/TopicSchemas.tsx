@@ -19,7 +19,7 @@ function Enforcement({ topic }: { topic: string }) {
   if (validation === undefined) return null;
   return (
     <p className="soft">
-      {validation === "true" ? "Values without a registered schema are refused" : "Producers can still write values without a registered schema"} (
+      {validation === "true" ? "Values without a registered schema are rejected" : "Producers can still write values without a registered schema"} (
       <Link to="/topics/$topic/config" params={{ topic }}>
         {VALIDATION}
       </Link>
@@ -42,7 +42,7 @@ export function TopicSchemas() {
       {values === undefined ? (
         <Panel title="Values">
           <Empty title="No schema">
-            <p>Without a schema, producers can write anything. One can be inferred from the newest 1,000 records, if they are JSON.</p>
+            <p>Without a schema, producers can write anything. You can infer a schema from the newest 1,000 records, if they are JSON.</p>
             <p className={styles.offers}>
               <Link to="/schemas/$subject" params={{ subject }} search={{ infer: true }} className={styles.action}>
                 Infer from records
@@ -79,7 +79,7 @@ function LatestSchema({ row }: { row: SubjectRow }) {
   return (
     <>
       <p className="soft">
-        Schema of {placeOf(row.subject)?.part}:{" "}
+        {placeOf(row.subject)?.part === "keys" ? "Key" : "Value"} schema:{" "}
         <Link to="/schemas/$subject" params={{ subject: row.subject }}>
           {row.subject}
         </Link>

@@ -47,7 +47,7 @@ export function VolumeBars({ topic }: { topic: string }) {
 }
 
 function notes({ fromMs, bucketMs, records, unknown }: Volume): string {
-  const missing = unknown.length === 0 ? "" : `; ${plural(unknown.length, "partition")} without an answer`;
+  const missing = unknown.length === 0 ? "" : `; ${plural(unknown.length, "partition")} did not respond`;
   const toMs = fromMs + bucketMs * records.length;
   const end = day(fromMs) === day(toMs) ? clock(toMs) : `${day(toMs)} ${clock(toMs)}`;
   return `${day(fromMs)} ${clock(fromMs)} to ${end}${missing}`;

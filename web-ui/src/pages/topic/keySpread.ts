@@ -39,7 +39,7 @@ export function findings(sample: KeySample): Finding[] {
   }
   const scattered = sample.top.filter((share) => share.partitions.length > 1);
   if (scattered.length > 0) {
-    found.push({ level: "warn", text: `${plural(scattered.length, "frequent key is", "frequent keys are")} in several partitions. Records of a key have no order across partitions: ${scattered.slice(0, 3).map(keyText).join(", ")}${scattered.length > 3 ? " …" : "."}` });
+    found.push({ level: "warn", text: `${plural(scattered.length, "frequent key is", "frequent keys are")} in several partitions. Records are not ordered across partitions: ${scattered.slice(0, 3).map(keyText).join(", ")}${scattered.length > 3 ? " …" : "."}` });
   }
   const fullest = spreadRows(sample).toSorted((left, right) => right.held - left.held)[0];
   if (fullest?.ofEven != null && fullest.ofEven >= FULL_PARTITION) {
@@ -65,6 +65,6 @@ export function recordsOf(sample: KeySample, share: KeyShare): { from: string; p
 export function sampleWords(sample: KeySample): string {
   const partitions = Object.keys(sample.partitionsById).length;
   const extent = sample.whole ? "the whole topic" : `the newest of ${plural(partitions, "partition")}, in proportion to their size`;
-  const end = sample.stopped == null ? "" : sample.stopped === "time" ? "; stopped at the limit of 2 s" : "; stopped at the limit of 32 MB";
+  const end = sample.stopped == null ? "" : sample.stopped === "time" ? "; stopped at the 2 s limit" : "; stopped at the 32 MB limit";
   return `${plural(sample.records, "record")}, ${extent}${end}`;
 }

@@ -22,7 +22,7 @@ function isLate(partition: Partition, broker: number): boolean {
   return lag?.records != null && lag.records !== "0" && (lag.seconds ?? 0) >= LATE_SECONDS;
 }
 
-const ROLE_WORDS: Record<ReplicaRole, string> = { leader: "is leader", isr: "in sync", late: "follows", elr: "eligible, not in sync", out: "out of sync", none: "no replica" };
+const ROLE_WORDS: Record<ReplicaRole, string> = { leader: "is leader", isr: "in sync", late: "replicating", elr: "eligible, not in sync", out: "out of sync", none: "no replica" };
 
 /** "in sync" only of a replica that has everything. */
 export function replicaWords(partition: Partition, broker: number): string {
@@ -61,8 +61,8 @@ export function heat(partition: Partition): Heat {
 
 export const HEAT_WORDS: Record<Heat, string> = {
   0: "in sync",
-  1: "lag from 1 s",
-  2: "lag from 5 s",
+  1: "lag ≥ 1 s",
+  2: "lag ≥ 5 s",
   3: "replica out of sync",
   4: "no leader",
   5: "not measured",

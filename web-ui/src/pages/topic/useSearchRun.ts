@@ -63,8 +63,8 @@ export function useSearchRun(topic: string, query: ReadQuery): { run: SearchRun;
         chars += events.reduce((sum, { data }) => sum + data.length, 0);
         if (chars > FOUND_CHARS_MAX && state.phase === "running") abort.abort("stopped");
       }, abort.signal).then(
-        () => state.phase === "running" && take([{ kind: "failed", problem: { title: "Search interrupted", status: 0, detail: "the gateway ended the answer early: search on from here" } }]),
-        (failure: unknown) => take([{ kind: "failed", problem: failure instanceof Refused ? failure.problem : { title: "No answer", status: 0, detail: "the gateway does not answer: search on once it does" } }]),
+        () => state.phase === "running" && take([{ kind: "failed", problem: { title: "Search interrupted", status: 0, detail: "The gateway closed the response early. Select Continue to resume the search." } }]),
+        (failure: unknown) => take([{ kind: "failed", problem: failure instanceof Refused ? failure.problem : { title: "No response", status: 0, detail: "The gateway is not responding. Select Continue to retry." } }]),
       );
     },
     [topic, asked],

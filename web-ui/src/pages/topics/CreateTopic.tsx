@@ -67,14 +67,14 @@ export function CreateTopic({ like = "", onClose }: { like?: string; onClose: ()
         </Field>
         {like === "" && <ModelField value={model} isFound={definition !== undefined} onChange={setModel} />}
         <div className={styles.pair}>
-          <Field label="Partitions" hint={partitionCount === undefined ? "A whole number from 1" : "Can be increased later, not decreased"}>
+          <Field label="Partitions" hint={partitionCount === undefined ? "Enter a positive integer" : "Can be increased later, not decreased"}>
             <input inputMode="numeric" value={partitions} placeholder="cluster default" onChange={(event) => setPartitions(event.target.value)} />
           </Field>
-          <Field label="Replicas" hint={replication === undefined ? "A whole number from 1" : "Copies on different brokers"}>
+          <Field label="Replicas" hint={replication === undefined ? "Enter a positive integer" : "The replication factor"}>
             <input inputMode="numeric" value={replicas} placeholder="cluster default" onChange={(event) => setReplicas(event.target.value)} />
           </Field>
         </div>
-        <Field label="Settings" hint={problem ?? "One per line. All others have the cluster's value."}>
+        <Field label="Settings" hint={problem ?? "One per line. Other settings use the cluster default."}>
           <textarea rows={Math.min(8, Math.max(2, lines.split("\n").length))} value={lines} placeholder="retention.ms=86400000" onChange={(event) => setLines(event.target.value)} spellCheck={false} />
         </Field>
       </div>
@@ -99,7 +99,7 @@ function ModelField({ value, isFound, onChange }: { value: string; isFound: bool
   const list = useId();
   const topics = useLive<Paged<Topic>>("topics", { q: value, limit: OFFERED, offset: 0 });
   return (
-    <Field label="Like topic" hint={isFound ? `Has the partitions, replicas and settings of ${value}` : "Optional: takes over its partitions, replicas and settings, not its records"}>
+    <Field label="Like topic" hint={isFound ? `Uses the partitions, replicas and settings of ${value}` : "Optional. Copies its partition count, replication factor and settings, but not its records"}>
       <input list={list} value={value} placeholder="none" onChange={(event) => onChange(event.target.value.trim())} spellCheck={false} autoComplete="off" />
       <datalist id={list}>
         {(topics.data?.items ?? []).map((topic) => (

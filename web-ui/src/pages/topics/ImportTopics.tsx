@@ -46,8 +46,8 @@ export function ImportTopics({ onClose }: { onClose: () => void }) {
       change={changes.length === 0 ? null : change}
       command={`./taffrail topic import ${chosen?.file.name ?? "topics.json"}`}
     >
-      <p>Creates the topics of the file, adds partitions and changes settings. No topic is deleted, and topics that are not in the file stay as they are.</p>
-      <Field label="File" hint="As “Export” writes it. After an edit, choose it again.">
+      <p>Creates the topics in the file, adds partitions and changes settings. No topics are deleted, and topics that are not in the file are not changed.</p>
+      <Field label="File" hint="A file in the format of “Export”. If you edit the file, select it again.">
         <input
           type="file"
           accept=".json,application/json"
@@ -68,7 +68,7 @@ function Preview({ plan }: { plan: TopicImport }) {
   return (
     <>
       <p role="status">
-        {plan.data.length === 0 ? "All topics are as the file says." : countsOf(plan)}
+        {plan.data.length === 0 ? "All topics already match the file." : countsOf(plan)}
       </p>
       {plan.data.length > 0 && (
         <ul className={styles.preview} aria-label="Changes">

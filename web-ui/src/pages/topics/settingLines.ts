@@ -12,9 +12,9 @@ export function readSettings(text: string): SettingLines {
     const words = line.trim();
     if (words === "") continue;
     const equals = words.indexOf("=");
-    if (equals <= 0) return { settings, problem: `Line ${index + 1}: write name=value` };
+    if (equals <= 0) return { settings, problem: `Line ${index + 1}: expected name=value` };
     const name = words.slice(0, equals).trim();
-    if (name in settings) return { settings, problem: `Line ${index + 1}: ${name} stands here twice` };
+    if (name in settings) return { settings, problem: `Line ${index + 1}: ${name} is set twice` };
     settings[name] = words.slice(equals + 1).trim();
   }
   return { settings, problem: null };

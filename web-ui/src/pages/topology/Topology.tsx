@@ -77,7 +77,7 @@ function Picture({ nodes }: { nodes: Nodes }) {
         const gateway = nodes.gateways[box.id]!;
         return (
           <Card key={box.id} box={box} signal={gateway.up ? "ok" : "bad"} title={`Gateway ${box.id}`} tag={null}>
-            {gateway.coordinates > 0 ? "coordinates consumer groups" : "coordinates no consumer group"}
+            {gateway.coordinates > 0 ? "group coordinator" : "not a group coordinator"}
             {gateway.httpUrl?.replace(/^https?:\/\//, "") ?? gateway.host ?? ""}
           </Card>
         );

@@ -47,8 +47,8 @@ export function Transactions() {
     { key: "id", title: "Transactional ID", width: "minmax(180px, 1.4fr)", cell: (row) => (row.id == null ? <Tag tone="bad">unknown to coordinators</Tag> : <span className={styles.name}>{row.id}</span>) },
     { key: "state", title: "State", width: "110px", cell: (row) => <Status signal={stateOf(row.state).signal}>{stateOf(row.state).words}</Status> },
     { key: "age", title: "Open for", width: "92px", numeric: true, cell: (row) => duration(Math.max(0, nowMs - row.startMs)) },
-    { key: "timeout", title: "Timeout", hint: "after which the coordinator aborts it", width: "82px", numeric: true, cell: (row) => <span className="soft">{row.timeoutMs == null ? "none" : duration(row.timeoutMs)}</span> },
-    { key: "held", title: "Held back", hint: "records in its partitions that readers of committed records cannot reach", width: "100px", numeric: true, cell: (row) => grouped(String(heldRecords(row))) },
+    { key: "timeout", title: "Timeout", hint: "the coordinator aborts the transaction after this time", width: "82px", numeric: true, cell: (row) => <span className="soft">{row.timeoutMs == null ? "none" : duration(row.timeoutMs)}</span> },
+    { key: "held", title: "Held back", hint: "records in its partitions that read_committed consumers cannot read yet", width: "100px", numeric: true, cell: (row) => grouped(String(heldRecords(row))) },
     { key: "partitions", title: "Partitions", width: "minmax(200px, 1.6fr)", cell: (row) => <Partitions partitions={row.partitions} /> },
     { key: "producer", title: "Producer", hint: "producer ID and epoch", width: "100px", numeric: true, cell: (row) => <span className="soft">{`${row.producerId} / ${row.producerEpoch}`}</span> },
     {
@@ -70,7 +70,7 @@ export function Transactions() {
     <>
       <PageHead title="Transactions">
         {total > 0 && `${plural(total, "open transaction")}`}
-        {heldBack > 0 && ` · readers of committed records wait for ${plural(heldBackRecords, "record")} in ${plural(heldBack, "partition")}`}
+        {heldBack > 0 && ` · read_committed consumers are waiting for ${plural(heldBackRecords, "record")} in ${plural(heldBack, "partition")}`}
       </PageHead>
       <Panel flush>
         <Table
@@ -82,7 +82,7 @@ export function Transactions() {
           height="calc(100vh - 168px)"
           empty={
             <Empty title="No open transactions">
-              A producer with a <code>transactional.id</code> shows here from its first record until it commits or aborts. Readers of committed records wait meanwhile.
+              A producer with a <code>transactional.id</code> is listed here from its first record until it commits or aborts. Until then, <code>read_committed</code> consumers cannot read past that record.
             </Empty>
           }
         />
@@ -98,9 +98,9 @@ export function Transactions() {
           command={abortCommand(chosen)}
         >
           {chosen.id == null ? (
-            <p>No coordinator knows this transaction, so it does not end by itself. Its end is written to its partition, and readers of committed records go on. They never see its records.</p>
+            <p>This transaction is hanging: no coordinator will complete it. Aborting writes an abort marker to its partition, which unblocks read_committed consumers. They skip its records.</p>
           ) : (
-            <p>Readers of committed records never see its records, and go on behind them. Its producer is refused from then on: restart it if it is still running.</p>
+            <p>read_committed consumers skip the transaction's records and continue after them. The producer is fenced: restart it if it is still running.</p>
           )}
         </Confirm>
       )}
