@@ -40,7 +40,7 @@ describe("what Kafka's serializers wrote", () => {
   it.each(KAFKA_NUMBERS)("%s is %s", (digits, number, format) => expect(shown(PLAIN[format], hex(digits))).toBe(number));
 
   it("is said to be something else where it has another size", () => {
-    expect(PLAIN.number(hex("000001"))).toMatchObject({ kind: "bytes", why: expect.stringContaining("3 bytes") as string });
+    expect(PLAIN.number(hex("000001"))).toMatchObject({ kind: "bytes", why: expect.stringContaining("not 3") as string });
     expect([PLAIN.text(hex("ff")), PLAIN.json(utf8("x"))]).toMatchObject([{ why: "not UTF-8" }, { why: "not JSON" }]);
   });
 });

@@ -16,7 +16,7 @@ describe("settings in a text", () => {
     expect(readSettings(" retention.ms = 5 \r\n\r\n")).toEqual({ settings: { "retention.ms": "5" }, problem: null });
   });
 
-  it.each([["retention.ms", "Line 1: expected name=value"], ["a=1\n=2", "Line 2: write name=value"], ["a=1\na=2", "Line 2: a is set twice"]])("%j is refused with its line", (text, problem) =>
+  it.each([["retention.ms", "Line 1: expected name=value"], ["a=1\n=2", "Line 2: expected name=value"], ["a=1\na=2", "Line 2: a is set twice"]])("%j is refused with its line", (text, problem) =>
     expect(readSettings(text).problem).toBe(problem),
   );
 });

@@ -52,7 +52,7 @@ describe("partitions", () => {
 
   it("call only a replica in sync that has everything", () => {
     const some = partition({ replicaLag: { 2: { records: "194", seconds: 4 }, 3: { records: "0", seconds: 0 } } });
-    expect([2, 3].map((broker) => `${replicaRole(some, broker)}: ${replicaWords(some, broker)}`)).toEqual(["late: follows, 194 records behind", "isr: in sync"]);
+    expect([2, 3].map((broker) => `${replicaRole(some, broker)}: ${replicaWords(some, broker)}`)).toEqual(["late: replicating, 194 records behind", "isr: in sync"]);
     expect(replicaWords(partition({ isr: [1, 3] }), 2)).toBe("out of sync, lag not measured");
   });
 
