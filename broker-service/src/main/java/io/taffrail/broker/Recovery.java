@@ -9,6 +9,7 @@ import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.directory.LogDirs;
 import io.taffrail.broker.storage.directory.LogSyncs;
 import io.taffrail.kernel.disk.Disk;
+import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +54,11 @@ final class Recovery {
         dirs.unopened()
                 .forEach((path, why) ->
                         LOG.error("log directory {} cannot be used: {}", path, why.toString()));
-        return new LogDirStore(dirs, DoubtLedger.begin(disk, dirs, check, incarnationId), syncs);
+        return new LogDirStore(
+                dirs,
+                DoubtLedger.begin(disk, dirs, check, incarnationId),
+                syncs,
+                NodeMemory.OF_PROCESS.pool(NodeMemory.Use.PRODUCER_STATE));
     }
 
     /** At once, so that a start logs what it has recovered. */

@@ -4,6 +4,7 @@ import io.taffrail.broker.api.FetchSession.Key;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.replication.ReplicationThrottle;
 import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.api.Ids;
 import io.taffrail.protocol.server.ApiHandler;
@@ -49,7 +50,12 @@ final class FetchHandler implements ApiHandler {
         this.replicas = replicas;
         this.throttle = throttle;
         this.clock = clock;
-        this.sessions = new FetchSessions(SESSIONS_MAX, clock, random);
+        this.sessions =
+                new FetchSessions(
+                        SESSIONS_MAX,
+                        NodeMemory.OF_PROCESS.pool(NodeMemory.Use.FETCH_SESSIONS),
+                        clock,
+                        random);
     }
 
     @Override
@@ -78,17 +84,14 @@ final class FetchHandler implements ApiHandler {
                         request.sessionId(),
                         request.sessionEpoch(),
                         asked,
-                        forgotten(request, byId));
+                        forgotten(request, byId),
+                        isFollower);
         if (lookup.error() != Errors.NONE) {
             exchange.respond(new FetchResponseData().setErrorCode(lookup.error().code()));
             return;
         }
         new Fetching(exchange, request, asked, lookup, partitions, replicas, throttle, clock)
                 .begin();
-    }
-
-    int sessionCount() {
-        return sessions.size();
     }
 
     private static Map<Key, FetchPartition> asked(FetchRequestData request, boolean byId) {

@@ -99,6 +99,9 @@ final class FetchSession {
         }
     }
 
+    /** A position with its map entries and watches. */
+    private static final int POSITION_BYTES = 512;
+
     private final int id;
     private final Map<Key, Position> positions = new LinkedHashMap<>();
     private final Map<Key, Position> toLookAt = new LinkedHashMap<>();
@@ -108,6 +111,7 @@ final class FetchSession {
     private int nextEpoch = 1;
     private long usedMs;
     private boolean isClosed;
+    private long heapBytes;
 
     FetchSession(int id, long nowMs) {
         this.id = id;
@@ -134,6 +138,7 @@ final class FetchSession {
 
     void update(Map<Key, FetchPartition> changed, List<Key> forgotten) {
         changed.forEach((key, asked) -> {
+            heapBytes += positions.containsKey(key) ? 0 : heapBytes(key);
             Position position = positions.computeIfAbsent(key, k -> new Position(k, asked));
             position.asked = asked;
             position.isCounted = false;
@@ -144,6 +149,7 @@ final class FetchSession {
             toLookAt.remove(key);
             if (gone != null) {
                 gone.leave();
+                heapBytes -= heapBytes(key);
             }
         }
     }
@@ -157,6 +163,14 @@ final class FetchSession {
             toLookAt.putAll(positions);
         }
         rights = access;
+    }
+
+    static long heapBytes(Key key) {
+        return POSITION_BYTES + key.topic().length();
+    }
+
+    long heapBytes() {
+        return heapBytes;
     }
 
     Map<Key, Position> positions() {

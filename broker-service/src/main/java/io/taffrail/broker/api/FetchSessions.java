@@ -1,55 +1,69 @@
 package io.taffrail.broker.api;
 
 import io.taffrail.broker.api.FetchSession.Key;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.runtime.Clock;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fetch sessions of a broker, at most so many. When the places are taken, a session that no
- * client has used for two minutes makes room; otherwise the client is served without one.
+ * The fetch sessions of a broker, limited in number and memory. Idle sessions expire. A consumer
+ * that finds no room is served without a session. Followers come first.
  */
 final class FetchSessions {
 
     static final int NO_SESSION = 0;
     private static final int FINAL_EPOCH = -1;
     private static final int INITIAL_EPOCH = 0;
+
+    /** Kafka's min.incremental.fetch.session.eviction.ms. */
     private static final long EVICTABLE_AFTER_MS = 120_000;
 
     private final int sessionsMax;
+    private final SharedPool memory;
     private final Clock clock;
     private final RandomGenerator random;
-    private final Map<Integer, FetchSession> sessions = new HashMap<>();
+
+    /** The least recently used first. */
+    private final LinkedHashMap<Integer, FetchSession> sessions =
+            new LinkedHashMap<>(16, 0.75f, true);
+
+    private final Set<Integer> ofFollowers = new HashSet<>();
 
     /**
-     * What a request is to be answered from: an error, or a session, or neither for a request that
-     * stands for itself.
+     * What a request is served from: an error, a session, or neither for a full fetch without a
+     * session.
      *
-     * @param incremental only what is new is answered
+     * @param incremental only changes are returned
      */
     record Lookup(Errors error, @Nullable FetchSession session, boolean incremental) {}
 
-    FetchSessions(int sessionsMax, Clock clock, RandomGenerator random) {
+    FetchSessions(int sessionsMax, SharedPool memory, Clock clock, RandomGenerator random) {
         this.sessionsMax = sessionsMax;
+        this.memory = memory;
         this.clock = clock;
         this.random = random;
     }
 
     synchronized Lookup begin(
-            int sessionId, int epoch, Map<Key, FetchPartition> asked, List<Key> forgotten) {
-        boolean isFull = epoch == FINAL_EPOCH || epoch == INITIAL_EPOCH;
-        if (isFull) {
-            close(sessions.remove(sessionId));
-            FetchSession created = epoch == INITIAL_EPOCH ? create() : null;
-            if (created != null) {
-                created.update(asked, List.of());
-            }
-            return new Lookup(Errors.NONE, created, false);
+            int sessionId,
+            int epoch,
+            Map<Key, FetchPartition> asked,
+            List<Key> forgotten,
+            boolean isFollower) {
+        expire();
+        if (epoch == FINAL_EPOCH || epoch == INITIAL_EPOCH) {
+            close(sessionId);
+            return new Lookup(
+                    Errors.NONE, epoch == INITIAL_EPOCH ? create(asked, isFollower) : null, false);
         }
         FetchSession session = sessions.get(sessionId);
         if (session == null) {
@@ -58,19 +72,32 @@ final class FetchSessions {
         if (session.nextEpoch() != epoch) {
             return new Lookup(Errors.INVALID_FETCH_SESSION_EPOCH, null, true);
         }
+        long grownBytes;
         synchronized (session) {
             session.advance(clock.nowMs());
-            session.update(asked, forgotten);
+            grownBytes = update(session, asked, forgotten);
+        }
+        if (grownBytes > 0 && !makeRoom(0, 0, isFollower) && !isFollower) {
+            close(sessionId);
+            return new Lookup(Errors.FETCH_SESSION_ID_NOT_FOUND, null, true);
         }
         return new Lookup(Errors.NONE, session, true);
     }
 
-    synchronized int size() {
-        return sessions.size();
+    private long update(FetchSession session, Map<Key, FetchPartition> asked, List<Key> forgotten) {
+        long before = session.heapBytes();
+        session.update(asked, forgotten);
+        memory.add(session.heapBytes() - before);
+        return session.heapBytes() - before;
     }
 
-    private @Nullable FetchSession create() {
-        if (sessions.size() >= sessionsMax && !evictOne()) {
+    private @Nullable FetchSession create(Map<Key, FetchPartition> asked, boolean isFollower) {
+        long bytes = asked.keySet().stream().mapToLong(FetchSession::heapBytes).sum();
+        boolean hasRoom = makeRoom(1, bytes, isFollower);
+        if (!hasRoom
+                && (!isFollower
+                        || memory.takenBytes() + bytes > 2 * memory.bytesMax()
+                        || sessions.size() >= sessionsMax)) {
             return null;
         }
         int id = random.nextInt(1, Integer.MAX_VALUE);
@@ -79,25 +106,45 @@ final class FetchSessions {
         }
         var session = new FetchSession(id, clock.nowMs());
         sessions.put(id, session);
+        if (isFollower) {
+            ofFollowers.add(id);
+        }
+        update(session, asked, List.of());
         return session;
     }
 
-    private boolean evictOne() {
-        long evictableMs = clock.nowMs() - EVICTABLE_AFTER_MS;
-        Map<Integer, Long> stale = new HashMap<>();
-        for (FetchSession session : sessions.values()) {
-            if (session.usedMs() <= evictableMs) {
-                stale.put(session.id(), session.usedMs());
+    /** A follower displaces consumers' sessions. */
+    private boolean makeRoom(int count, long bytes, boolean isFollower) {
+        while (sessions.size() + count > sessionsMax || memory.freeBytes() < bytes) {
+            Optional<FetchSession> evicted =
+                    sessions.values().stream()
+                            .filter(each -> isFollower && !ofFollowers.contains(each.id()))
+                            .findFirst();
+            if (evicted.isEmpty()) {
+                return false;
             }
+            close(evicted.get().id());
         }
-        var oldest = stale.entrySet().stream().min(Map.Entry.comparingByValue());
-        oldest.ifPresent(entry -> close(sessions.remove(entry.getKey())));
-        return oldest.isPresent();
+        return true;
     }
 
-    private static void close(@Nullable FetchSession session) {
+    private boolean isIdle(FetchSession session) {
+        return session.usedMs() <= clock.nowMs() - EVICTABLE_AFTER_MS;
+    }
+
+    /** Returns the memory of abandoned sessions to the pool. */
+    private void expire() {
+        while (!sessions.isEmpty() && isIdle(sessions.firstEntry().getValue())) {
+            close(sessions.firstEntry().getKey());
+        }
+    }
+
+    private void close(int id) {
+        FetchSession session = sessions.remove(id);
         if (session != null) {
+            ofFollowers.remove(id);
             synchronized (session) {
+                memory.release(session.heapBytes());
                 session.close();
             }
         }

@@ -7,6 +7,7 @@ import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.replication.ReplicationThrottle;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
@@ -39,6 +40,9 @@ final class Fetching {
     private static final int RESPONSE_BYTES_MAX = 55 * 1024 * 1024;
 
     private static final int WAIT_MS_MAX = 60_000;
+
+    /** How many partitions return records while slow clients hold all memory for responses. */
+    private static final int SHORT_RESPONSE_PARTITIONS = 8;
 
     private final Exchange exchange;
     private final FetchRequestData request;
@@ -147,6 +151,8 @@ final class Fetching {
         var outcome = new Outcome();
         Access access = exchange.access();
         int left = Math.min(request.maxBytes(), RESPONSE_BYTES_MAX);
+        int partitionsLeft = exchange.isShortOfMemory() ? SHORT_RESPONSE_PARTITIONS : at.size();
+        long availableBytes = 0;
         for (Position position : at) {
             // Without it a batch larger than the bounds could never be read.
             Partition found = find(position.key);
@@ -174,7 +180,13 @@ final class Fetching {
                             reader,
                             (agreed, view) -> count(position, agreed, view));
             int bytes = data.records().sizeInBytes();
-            left -= bytes;
+            left = bytes > 0 && --partitionsLeft == 0 ? 0 : left - bytes;
+            // As in Kafka, fetch.min.bytes is compared with what there is, not with what fits.
+            long available = isHeldBack ? 0 : partitionRead.availableBytes();
+            availableBytes +=
+                    available == LogSlice.MORE_SEGMENTS
+                            ? Integer.MAX_VALUE
+                            : Math.max(bytes, Math.min(available, asked.partitionMaxBytes()));
             outcome.bytes += bytes;
             outcome.mustAnswer |=
                     data.errorCode() != Errors.NONE.code()
@@ -190,7 +202,7 @@ final class Fetching {
                 session.rest(position);
             }
         }
-        outcome.mustAnswer |= outcome.bytes >= request.minBytes();
+        outcome.mustAnswer |= availableBytes >= request.minBytes();
         return outcome;
     }
 

@@ -142,15 +142,13 @@ final class ListOffsetsHandler implements ApiHandler {
             }
             if (asks == LATEST) {
                 offset(answer, log, latest);
-            } else if (asks == EARLIEST
-                    || asks == EARLIEST_LOCAL
-                    || asks == EARLIEST_PENDING_UPLOAD) {
+            } else if (asks == EARLIEST || asks == EARLIEST_LOCAL) {
                 offset(answer, log, log.logStartOffset());
             } else if (asks == MAX_TIMESTAMP) {
                 found(answer, log.maxTimestamp(), latest);
             } else if (asks >= 0) {
                 found(answer, log.lookupByTimestamp(asks), latest);
-            } else if (asks != LATEST_TIERED) {
+            } else if (asks != LATEST_TIERED && asks != EARLIEST_PENDING_UPLOAD) {
                 return Errors.UNSUPPORTED_VERSION;
             }
             return Errors.NONE;

@@ -44,6 +44,7 @@ final class PartitionRead {
 
     private final Partitions partitions;
     private final ReadReplicas replicas;
+    private long availableBytes;
 
     PartitionRead(Partitions partitions, ReadReplicas replicas) {
         this.partitions = partitions;
@@ -64,6 +65,7 @@ final class PartitionRead {
             Reader by,
             BiConsumer<Partition, PartitionView> onAgreed) {
         var data = empty(asked);
+        availableBytes = 0;
         if (partition == null) {
             return data.setErrorCode(missing.code());
         }
@@ -79,6 +81,11 @@ final class PartitionRead {
         return by.isReplica()
                 ? forReplica(data, partition, view, asked, maxBytes, minOneBatch, by, onAgreed)
                 : forConsumer(data, partition, view, asked, maxBytes, minOneBatch, by);
+    }
+
+    /** See {@link LogSlice#availableBytes}; of the last read. */
+    long availableBytes() {
+        return availableBytes;
     }
 
     private PartitionData forReplica(
@@ -166,6 +173,7 @@ final class PartitionRead {
             if (by.isReadCommitted() && found instanceof LogSlice records) {
                 data.setAbortedTransactions(aborted(log.abortedIn(records, bound)));
             }
+            availableBytes = found instanceof LogSlice slice ? slice.availableBytes() : 0;
             return with(data, found);
         } catch (DamagedLogException e) {
             partition.onUnreadable(e);

@@ -6,6 +6,8 @@ import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.replication.Divergence.EpochEnd;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.memory.NodeMemory;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.errors.ErrorTable;
@@ -34,6 +36,9 @@ public final class WireLeaderSource implements LeaderSource {
     private static final int WAIT_MS = 100;
 
     private static final int TIMEOUT_MS = 10_000;
+
+    private static final SharedPool MEMORY = NodeMemory.OF_PROCESS.pool(NodeMemory.Use.REPLICATION);
+    private static final int FREE_MEMORY_DIVISOR = 3;
 
     private final NodeClient client;
     private final NodeAddress leader;
@@ -69,9 +74,18 @@ public final class WireLeaderSource implements LeaderSource {
             session.startOver();
             askedInNodeEpoch = nodeEpoch;
         }
+        // The more fetches are in flight, the smaller the next one is. Replication never waits.
+        int bytesMax =
+                Math.clamp(
+                        MEMORY.freeBytes() / FREE_MEMORY_DIVISOR,
+                        PARTITION_BYTES_MAX,
+                        RESPONSE_BYTES_MAX);
+        FetchRequestData request = request(round).setMaxBytes(bytesMax);
+        MEMORY.add(bytesMax);
         return client.sendExactly(
-                        leader, lane, request(round), VERSION, TIMEOUT_MS, FetchResponseData.class)
+                        leader, lane, request, VERSION, TIMEOUT_MS, FetchResponseData.class)
                 .handle((response, failure) -> {
+                    MEMORY.release(bytesMax);
                     if (response == null) {
                         session.startOver();
                         throw new IllegalStateException(failure.getMessage(), failure);
@@ -88,8 +102,7 @@ public final class WireLeaderSource implements LeaderSource {
                                         .setReplicaId(localId)
                                         .setReplicaEpoch(askedInNodeEpoch))
                         .setMaxWaitMs(WAIT_MS)
-                        .setMinBytes(1)
-                        .setMaxBytes(RESPONSE_BYTES_MAX);
+                        .setMinBytes(1);
         session.fill(request, round, PARTITION_BYTES_MAX);
         return request;
     }

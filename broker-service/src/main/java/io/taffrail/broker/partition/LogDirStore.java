@@ -13,6 +13,7 @@ import io.taffrail.broker.storage.journal.JournalReplay;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.validation.BatchValidator;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.LogReport;
 import io.taffrail.kernel.metadata.LogReport.Condition;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -44,6 +45,7 @@ public final class LogDirStore implements LogStore {
     private final LogDirs dirs;
     private final DoubtLedger doubts;
     private final DiskUsage usage;
+    private final SharedPool producerMemory;
     private final Map<Path, LogSyncs> commits = new HashMap<>();
     private final Map<Loop, BatchValidator> validators = new ConcurrentHashMap<>();
     private final RecoverySummary recovered = new RecoverySummary();
@@ -55,6 +57,15 @@ public final class LogDirStore implements LogStore {
      * @param syncs makes the logs of a directory durable
      */
     public LogDirStore(LogDirs dirs, DoubtLedger doubts, Function<LogDirectory, LogSyncs> syncs) {
+        this(dirs, doubts, syncs, SharedPool.unlimited());
+    }
+
+    public LogDirStore(
+            LogDirs dirs,
+            DoubtLedger doubts,
+            Function<LogDirectory, LogSyncs> syncs,
+            SharedPool producerMemory) {
+        this.producerMemory = producerMemory;
         this.dirs = dirs;
         this.doubts = doubts;
         this.usage = new DiskUsage(dirs);
@@ -119,7 +130,8 @@ public final class LogDirStore implements LogStore {
     private PartitionLog openChecked(
             LogDirectory directory, PartitionId id, LogConfig config, Loop loop)
             throws IOException {
-        BatchValidator validator = validators.computeIfAbsent(loop, _ -> new BatchValidator());
+        BatchValidator validator =
+                validators.computeIfAbsent(loop, _ -> new BatchValidator(producerMemory));
         PartitionLog log =
                 CheckedOpen.open(directory, id.name(), id.topicId(), config, validator, doubts);
         recovered.add(log.recoveryReport());

@@ -1,6 +1,7 @@
 package io.taffrail.broker.api;
 
 import io.taffrail.kernel.access.AccessRules;
+import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.client.ClientConfig;
 import io.taffrail.protocol.client.NodeAddress;
@@ -41,7 +42,16 @@ final class OneHandler implements AutoCloseable {
         router.add(List.of(new ApiVersionsHandler(router, () -> features)));
         var config =
                 new ServerConfig(
-                        "127.0.0.1", 0, 1, 4 << 20, 1 << 20, 1 << 20, 32, 8 << 20, 5, 60_000);
+                        "127.0.0.1",
+                        0,
+                        1,
+                        4 << 20,
+                        1 << 20,
+                        1 << 20,
+                        32,
+                        NodeMemory.OF_PROCESS,
+                        5,
+                        60_000);
         server = WireServer.start(config, router, Clock.system(), RequestObserver.NONE, rules);
     }
 

@@ -25,6 +25,7 @@ class ArchitectureTest {
                 .resideInAnyPackage(
                         "io.taffrail.kernel..",
                         "java..",
+                        "com.sun.management..",
                         "org.jspecify..",
                         "org.pcollections..",
                         "org.slf4j..")

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.protocol.server.RequestObserver;
 import io.taffrail.protocol.server.ServerConfig;
 import io.taffrail.protocol.wire.Api;
@@ -40,6 +41,7 @@ public final class RequestMeters implements RequestObserver {
      * @param service whose listener it is; one process may have several
      */
     public RequestMeters(MeterRegistry registry, String service) {
+        MemoryMeters.register(registry, NodeMemory.OF_PROCESS);
         this.registry = registry;
         this.service = service;
         this.refused =

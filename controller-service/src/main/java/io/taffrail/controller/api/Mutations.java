@@ -12,7 +12,6 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.access.ClientQuotas;
-import io.taffrail.protocol.access.Meter;
 import io.taffrail.protocol.server.Exchange;
 import java.util.concurrent.CompletableFuture;
 
@@ -38,7 +37,7 @@ final class Mutations {
                 exchange.access().caller(),
                 exchange.clientId(),
                 exchange.version() >= strictFrom,
-                quotas.areSet() && !Meter.isOfNode(exchange));
+                quotas.areSet() && !exchange.isOfNode());
     }
 
     /** What one request changes. */

@@ -133,6 +133,14 @@ public final class LocalCluster implements AutoCloseable {
         return "http://127.0.0.1:" + (firstPort + AMONG_NODES + 40 + controller);
     }
 
+    String brokerUrl(int broker) {
+        return "http://127.0.0.1:" + (firstPort + AMONG_NODES + 60 + broker);
+    }
+
+    Admin admin() {
+        return admin;
+    }
+
     public String httpUrl(int gateway) {
         return "http://127.0.0.1:" + (firstPort + HTTP + gateway - 1);
     }

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Appender {
 
+    private static final int RECOMPRESSED_BYTES_MAX = 1 << 20;
+
     private final LogState state;
     private final BatchValidator validator;
     private final Admission admission;
@@ -96,6 +98,10 @@ final class Appender {
             }
             if (settled == null) {
                 enqueue(i, batch, leaderEpoch, nowMs);
+                // Only recompressed batches are on the heap, and they may be much larger than sent.
+                if (state.config.compression() != null && pendingBytes >= RECOMPRESSED_BYTES_MAX) {
+                    flush(results);
+                }
             } else {
                 results[i] = settled;
             }

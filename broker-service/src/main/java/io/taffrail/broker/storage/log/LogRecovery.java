@@ -13,6 +13,7 @@ import io.taffrail.broker.storage.segment.BatchScanner;
 import io.taffrail.broker.storage.segment.IndexCheck;
 import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.kernel.disk.Disk;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.records.BatchHeader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,7 +62,7 @@ public final class LogRecovery {
     private int indexesRebuilt;
     private boolean hasChangedFiles;
 
-    LogRecovery(Start start) {
+    LogRecovery(Start start, SharedPool producerMemory) {
         this.start = start;
         this.directory = start.directory();
         this.state =
@@ -69,7 +70,7 @@ public final class LogRecovery {
                         start.disk(),
                         directory,
                         start.config(),
-                        new ProducerStates(),
+                        new ProducerStates(producerMemory),
                         LeaderEpochs.EMPTY);
         this.disk = state.disk;
     }

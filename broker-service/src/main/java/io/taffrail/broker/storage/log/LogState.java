@@ -168,6 +168,7 @@ final class LogState {
     /** Cancels background work, and closes the files as they are. */
     void close() throws IOException {
         generation.incrementAndGet();
+        producers.clear();
         disk.close();
         for (Segment segment : segments) {
             segment.close();

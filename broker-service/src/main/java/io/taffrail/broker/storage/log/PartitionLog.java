@@ -74,7 +74,7 @@ public final class PartitionLog {
     public static PartitionLog open(
             LogRecovery.Start start, BatchValidator validator, StorageFailure onFailure)
             throws IOException {
-        var recovery = new LogRecovery(start);
+        var recovery = new LogRecovery(start, validator.producerMemory());
         try {
             RecoveryReport report = recovery.recover();
             return new PartitionLog(recovery.state(), start, validator, report, onFailure);

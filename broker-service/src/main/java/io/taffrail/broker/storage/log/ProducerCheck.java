@@ -2,6 +2,8 @@ package io.taffrail.broker.storage.log;
 
 import io.taffrail.broker.storage.producer.ProducerStates.MarkerVerdict;
 import io.taffrail.broker.storage.producer.ProducerStates.Verdict;
+import io.taffrail.broker.storage.segment.BatchScanner;
+import io.taffrail.broker.storage.segment.Segment;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
@@ -12,6 +14,7 @@ import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.TransactionMarker;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
@@ -31,6 +34,12 @@ final class ProducerCheck {
                             "the coordinator has not confirmed that the partition is part of the producer's transaction"),
                     List.of(),
                     Awaited.COORDINATOR);
+
+    private static final Refused NO_MEMORY =
+            new Refused(
+                    new Rejected(
+                            Rejection.KAFKA_STORAGE_ERROR,
+                            "the broker has no memory for the state of another producer (pool producer_state): retry, reuse producers instead of creating new ones, or increase TAFFRAIL_HEAP"));
 
     private final LogState state;
     private final BatchHeader header = new BatchHeader();
@@ -53,7 +62,7 @@ final class ProducerCheck {
      * @param nextOffset behind all that came before, written or not
      * @return a result when the request is settled without a write, else null
      */
-    @Nullable AppendResult check(AppendRequest request, long nextOffset) {
+    @Nullable AppendResult check(AppendRequest request, long nextOffset) throws IOException {
         ByteBuffer batch = request.batches();
         header.wrap(batch, batch.position());
         if (!header.hasProducerId()) {
@@ -69,11 +78,14 @@ final class ProducerCheck {
         if (isBehindUnconfirmed) {
             return unconfirmed();
         }
+        if (request.origin().isClient() && !state.producers.hasRoomFor(header.producerId())) {
+            return NO_MEMORY;
+        }
         return switch (state.producers.check(header)) {
             case Verdict.InOrder() -> null;
             case Verdict.Begins() -> begin(request.origin());
             case Verdict.Duplicate(long first, long last) ->
-                    new Appended(first, last, BatchHeader.NO_TIMESTAMP, state.logStartOffset, true);
+                    new Appended(first, last, logAppendTimeOf(first), state.logStartOffset, true);
             case Verdict.LongSince(long before) ->
                     new Appended(
                             Appended.FORGOTTEN,
@@ -83,6 +95,30 @@ final class ProducerCheck {
                             true);
             case Verdict.Wrong(Rejected wrong) -> new Refused(wrong);
         };
+    }
+
+    /** A retry gets the time of its first attempt, which only the stored batch has. */
+    private long logAppendTimeOf(long offset) throws IOException {
+        if (!header.isLogAppendTime()) {
+            return BatchHeader.NO_TIMESTAMP;
+        }
+        if (offset >= state.endOffset) {
+            // The first attempt is part of the same write.
+            return header.maxTimestamp();
+        }
+        for (Segment segment : state.segments.reversed()) {
+            if (segment.baseOffset() <= offset) {
+                BatchScanner scanner = segment.scanFrom(offset, segment.sizeBytes());
+                BatchHeader stored = scanner.header();
+                while (scanner.next() && stored.baseOffset() <= offset) {
+                    if (stored.baseOffset() == offset && stored.isLogAppendTime()) {
+                        return stored.maxTimestamp();
+                    }
+                }
+                break;
+            }
+        }
+        return BatchHeader.NO_TIMESTAMP;
     }
 
     private @Nullable AppendResult begin(AppendOrigin origin) {

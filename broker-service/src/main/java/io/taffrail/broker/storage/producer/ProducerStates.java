@@ -3,6 +3,7 @@ package io.taffrail.broker.storage.producer;
 import io.taffrail.broker.storage.segment.AbortedTransaction;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.TransactionMarker;
 import java.util.ArrayDeque;
@@ -11,6 +12,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +24,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProducerStates {
 
-    private final Map<Long, ProducerEntry> entries = new HashMap<>();
+    /** An entry with five batches, and its place in the map. */
+    static final int ENTRY_BYTES = 320;
+
+    /**
+     * Twice the longest default delivery timeout of Kafka's clients (librdkafka's five minutes).
+     */
+    static final long SHORTEST_EXPIRATION_MS = 600_000;
+
+    /** A log with fewer producers does not shed any. */
+    private static final int SHED_FROM = 64;
+
+    private final SharedPool memory;
+    private int chargedEntries;
+    private Map<Long, ProducerEntry> entries = new HashMap<>();
     private final ArrayDeque<Undo> undos = new ArrayDeque<>();
     private final OpenTransactions transactions = new OpenTransactions();
 
@@ -53,6 +68,20 @@ public final class ProducerStates {
 
     private static final Verdict IN_ORDER = new Verdict.InOrder();
     private static final Verdict BEGINS = new Verdict.Begins();
+
+    public ProducerStates(SharedPool memory) {
+        this.memory = memory;
+    }
+
+    /** Whether the broker has memory for that producer's state. */
+    public boolean hasRoomFor(long producerId) {
+        return !memory.isExhausted() || entries.containsKey(producerId);
+    }
+
+    private void charge() {
+        memory.add((long) (entries.size() - chargedEntries) * ENTRY_BYTES);
+        chargedEntries = entries.size();
+    }
 
     int size() {
         return entries.size();
@@ -245,6 +274,7 @@ public final class ProducerStates {
     /** Makes all updates since the last commit final. */
     public void commit() {
         undos.clear();
+        shedIfFarAboveLimit();
     }
 
     /** Takes back all updates since the last commit. */
@@ -261,10 +291,12 @@ public final class ProducerStates {
                 put(undo.before);
             }
         }
+        charge();
     }
 
     public void put(ProducerEntry entry) {
         ProducerEntry before = entries.put(entry.producerId(), entry);
+        charge();
         track(
                 before == null ? -1 : before.txnFirstOffset(),
                 entry.txnFirstOffset(),
@@ -286,13 +318,41 @@ public final class ProducerStates {
         entries.clear();
         transactions.clear();
         undos.clear();
+        charge();
     }
 
-    /** Forgets producers that have been silent for too long and have no open transaction. */
+    /**
+     * Forgets producers that have been idle for too long and have no open transaction. When memory
+     * is short, that is as soon as no retry of theirs is to be expected.
+     */
     public void expire(long nowMs, long expirationMs) {
-        entries.values()
-                .removeIf(entry ->
-                        entry.txnFirstOffset() < 0 && nowMs - entry.lastAppendMs() >= expirationMs);
+        boolean isShort = memory.freeBytes() < memory.bytesMax() / 4;
+        long idleMs = isShort ? Math.min(expirationMs, SHORTEST_EXPIRATION_MS) : expirationMs;
+        forget(entry -> nowMs - entry.lastAppendMs() >= idleMs);
+    }
+
+    /**
+     * A follower, or a log that is replayed, cannot reject producers. It forgets the older half,
+     * where the alternative is running out of memory at every start.
+     */
+    private void shedIfFarAboveLimit() {
+        if (entries.size() >= SHED_FROM && memory.freeBytes() < -memory.bytesMax()) {
+            long[] offsets =
+                    entries.values().stream()
+                            .mapToLong(ProducerEntry::lastOffset)
+                            .sorted()
+                            .toArray();
+            long median = offsets[offsets.length / 2];
+            forget(entry -> entry.lastOffset() < median);
+        }
+    }
+
+    private void forget(Predicate<ProducerEntry> isOld) {
+        if (entries.values().removeIf(entry -> entry.txnFirstOffset() < 0 && isOld.test(entry))) {
+            // A HashMap never shrinks its table.
+            entries = new HashMap<>(entries);
+            charge();
+        }
     }
 
     /** The transactions that readers of committed records wait for. */

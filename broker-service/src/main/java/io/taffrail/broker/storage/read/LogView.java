@@ -266,7 +266,7 @@ public final class LogView {
         long baseOffset = header.baseOffset();
         boolean isEmpty = header.recordCount() == 0;
         boolean isExpected = baseOffset <= startOffset;
-        if (header.lastOffset() >= bound || (firstBatchEnd - position > maxBytes && !minOneBatch)) {
+        if (header.lastOffset() >= bound) {
             // A damaged header must not keep a reader waiting for ever.
             provenEnd(segment, position, isExpected, firstBatchEnd);
             return LogSlice.empty(startOffset);
@@ -275,11 +275,17 @@ public final class LogView {
         if (bound < endOffsetOf(slot)) {
             end = endByOffset(segment, size, firstBatchEnd, bound);
         }
+        long available = bound > endOffsetOf(slot) ? LogSlice.MORE_SEGMENTS : end - position;
+        if (firstBatchEnd - position > maxBytes && !minOneBatch) {
+            provenEnd(segment, position, isExpected, firstBatchEnd);
+            return LogSlice.empty(startOffset, available);
+        }
         if (end - position > maxBytes) {
             end = endByBytes(segment, end, firstBatchEnd, position + maxBytes);
         }
         end = provenEnd(segment, position, isExpected, end);
-        return new LogSlice(segment.serve(), position, (int) (end - position), baseOffset, isEmpty);
+        return new LogSlice(
+                segment.serve(), position, (int) (end - position), baseOffset, isEmpty, available);
     }
 
     /**

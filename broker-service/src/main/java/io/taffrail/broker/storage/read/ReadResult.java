@@ -14,17 +14,26 @@ public sealed interface ReadResult {
      * @param sizeInBytes 0 when there is nothing to read yet
      * @param firstBatchBaseOffset the base offset of the first batch, or the offset asked for
      * @param isFirstEmpty whether compaction has left no record in the first batch
+     * @param availableBytes what a read without a byte limit would return; {@link #MORE_SEGMENTS}
+     *     if the next segment has records to read, too
      */
     record LogSlice(
             @Nullable AppendFile file,
             long position,
             int sizeInBytes,
             long firstBatchBaseOffset,
-            boolean isFirstEmpty)
+            boolean isFirstEmpty,
+            long availableBytes)
             implements ReadResult {
 
+        public static final long MORE_SEGMENTS = Long.MAX_VALUE;
+
         static LogSlice empty(long startOffset) {
-            return new LogSlice(null, 0, 0, startOffset, false);
+            return empty(startOffset, 0);
+        }
+
+        static LogSlice empty(long startOffset, long availableBytes) {
+            return new LogSlice(null, 0, 0, startOffset, false, availableBytes);
         }
 
         public boolean isEmpty() {

@@ -24,7 +24,7 @@ public enum AppendOrigin {
      */
     NEXT_EPOCH_MARKER;
 
-    boolean isClient() {
+    public boolean isClient() {
         return this == CLIENT || this == NEXT_EPOCH_CLIENT || this == CONFIRMED_CLIENT;
     }
 

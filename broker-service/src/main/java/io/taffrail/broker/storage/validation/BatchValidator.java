@@ -6,6 +6,7 @@ import io.taffrail.broker.storage.RecordCheck;
 import io.taffrail.broker.storage.RecordCheck.Verdict;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.BatchRecompressor;
@@ -30,6 +31,7 @@ public final class BatchValidator {
 
     private final BatchHeader header = new BatchHeader();
     private final HeapLimits heap;
+    private final SharedPool producerMemory;
     private final BatchReader reader;
 
     private final BatchRecompressor recompressor = new BatchRecompressor();
@@ -39,10 +41,18 @@ public final class BatchValidator {
     private @Nullable RecordFaults faults;
 
     public BatchValidator() {
-        this(HeapLimits.OF_PROCESS);
+        this(HeapLimits.OF_PROCESS, SharedPool.unlimited());
     }
 
-    BatchValidator(HeapLimits heap) {
+    /**
+     * @param producerMemory for the producer state of the logs that use this validator
+     */
+    public BatchValidator(SharedPool producerMemory) {
+        this(HeapLimits.OF_PROCESS, producerMemory);
+    }
+
+    BatchValidator(HeapLimits heap, SharedPool producerMemory) {
+        this.producerMemory = producerMemory;
         this.heap = heap;
         this.reader =
                 new BatchReader(RECORD_BYTES_MAX, DECOMPRESSED_BYTES_MAX, heap.decompressedBytes());
@@ -190,7 +200,9 @@ public final class BatchValidator {
         boolean needsKey = config.isCompacted() && !header.isControl();
         // Subtracting keeps an extreme bound from overflowing.
         long oldest =
-                nowMs < config.timestampBeforeMaxMs() ? 0 : nowMs - config.timestampBeforeMaxMs();
+                config.timestampBeforeMaxMs() == Long.MAX_VALUE
+                        ? Long.MIN_VALUE
+                        : nowMs - config.timestampBeforeMaxMs();
         long newest =
                 config.timestampAfterMaxMs() > Long.MAX_VALUE - nowMs
                         ? Long.MAX_VALUE
@@ -285,10 +297,11 @@ public final class BatchValidator {
         if (wanted == null || header.wrap(batch, batch.position()).isControl()) {
             return batch;
         }
-        int sizeBytesMax = Math.min(config.maxMessageBytes(), config.segmentBytes());
-        if (config.isCompacted()) {
-            sizeBytesMax = (int) Math.min(sizeBytesMax, heap.appendedBatchBytes());
-        }
+        int sizeBytesMax =
+                (int)
+                        Math.min(
+                                Math.min(config.maxMessageBytes(), config.segmentBytes()),
+                                heap.appendedBatchBytes());
         try {
             return recompressor.recompress(batch, wanted, sizeBytesMax);
         } catch (CorruptBatchException e) {
@@ -305,10 +318,12 @@ public final class BatchValidator {
                         + " or segment.bytes "
                         + config.segmentBytes()
                         + ": increase them on the topic, or send smaller batches"
-                        + (config.isCompacted()
-                                ? "; on a compacted topic TAFFRAIL_HEAP also limits it, to "
-                                        + heap.appendedBatchBytes()
-                                : ""));
+                        + "; TAFFRAIL_HEAP also limits it, to "
+                        + heap.appendedBatchBytes());
+    }
+
+    public SharedPool producerMemory() {
+        return producerMemory;
     }
 
     /** The newest timestamp of the batch that was validated last. */

@@ -10,6 +10,7 @@ import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.kernel.disk.Disk;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -28,6 +29,7 @@ public final class LogFixture {
     final Path directory;
     final List<IOException> failures = new ArrayList<>();
     public LogConfig config = LogConfig.DEFAULT;
+    SharedPool producerMemory = SharedPool.unlimited();
     public long recoveryPoint;
     long logStartOffset;
     Compacted compacted = Compacted.NEVER;
@@ -71,7 +73,11 @@ public final class LogFixture {
                                 // No journal has anything of it.
                             }
                         });
-        log = PartitionLog.open(start, new BatchValidator(), (at, cause) -> failures.add(cause));
+        log =
+                PartitionLog.open(
+                        start,
+                        new BatchValidator(producerMemory),
+                        (at, cause) -> failures.add(cause));
         return log;
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.broker.storage.HeapLimits;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import java.util.List;
@@ -18,7 +19,8 @@ class HeapLimitsTest {
 
     private static final LogConfig COMPACTED = LogConfig.DEFAULT.change().isCompacted(true).done();
 
-    private final BatchValidator validator = new BatchValidator(new HeapLimits(1_600_000));
+    private final BatchValidator validator =
+            new BatchValidator(new HeapLimits(1_600_000), SharedPool.unlimited());
 
     @ParameterizedTest
     @EnumSource(names = {"GZIP", "SNAPPY", "LZ4", "ZSTD"})

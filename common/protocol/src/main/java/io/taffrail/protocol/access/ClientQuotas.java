@@ -76,26 +76,30 @@ public final class ClientQuotas {
         return waitMs;
     }
 
-    /**
-     * The most bytes that one answer may have, so that its client does not wait for longer than
-     * quotas look back.
-     */
-    int answerBytesMax(String user, String clientId) {
-        QuotaLimit limit = quotas.get().limit(user, clientId, QuotaKey.CONSUMER_BYTE_RATE);
+    /** How many bytes the client may fetch now without exceeding its quota; at least 1. */
+    int fetchBytesLeft(String user, String clientId, long nowMs) {
+        QuotaKey key = QuotaKey.CONSUMER_BYTE_RATE;
+        QuotaLimit limit = quotas.get().limit(user, clientId, key);
         return limit == null
                 ? Integer.MAX_VALUE
-                : (int) Math.clamp(limit.value() * QuotaUse.FULL_SECONDS, 1, Integer.MAX_VALUE);
+                : (int)
+                        Math.clamp(
+                                use(limit, key, nowMs).left(limit.value(), nowMs),
+                                1,
+                                Integer.MAX_VALUE);
+    }
+
+    private QuotaUse use(QuotaLimit limit, QuotaKey key, long nowMs) {
+        forgetIdle(nowMs);
+        return uses.computeIfAbsent(
+                new Counted(key, limit.sharers()), _ -> QuotaUse.of(key, nowMs));
     }
 
     private long count(@Nullable QuotaLimit limit, QuotaKey key, double amount, long nowMs) {
         if (limit == null) {
             return 0;
         }
-        forgetIdle(nowMs);
-        long waitMs =
-                uses.computeIfAbsent(
-                                new Counted(key, limit.sharers()), _ -> QuotaUse.of(key, nowMs))
-                        .count(amount, limit.value(), nowMs);
+        long waitMs = use(limit, key, nowMs).count(amount, limit.value(), nowMs);
         return switch (key) {
             case REQUEST_PERCENTAGE, CONNECTION_CREATION_RATE -> Math.min(waitMs, SHORT_WAIT_MS);
             case PRODUCER_BYTE_RATE, CONSUMER_BYTE_RATE, CONTROLLER_MUTATION_RATE -> waitMs;

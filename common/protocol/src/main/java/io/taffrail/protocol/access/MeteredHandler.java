@@ -11,6 +11,7 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Readable;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +44,7 @@ final class MeteredHandler implements ApiHandler {
 
     @Override
     public void handle(Exchange exchange) {
-        if (!quotas.areSet() || Meter.isOfNode(exchange)) {
+        if (!quotas.areSet() || exchange.isOfNode()) {
             handler.handle(exchange);
             return;
         }
@@ -53,10 +54,21 @@ final class MeteredHandler implements ApiHandler {
             fetch.setMaxBytes(
                     Math.min(
                             fetch.maxBytes(),
-                            quotas.answerBytesMax(use.user, exchange.clientId())));
+                            quotas.fetchBytesLeft(use.user, exchange.clientId(), nowMs())));
+        } else if (exchange.api().key() == ApiKeys.PRODUCE.id) {
+            // On arrival, so that the requests pipelined behind it are not read either.
+            exchange.pauseReading(
+                    use.count(
+                            QuotaKey.PRODUCER_BYTE_RATE,
+                            exchange.frame().readableBytes(),
+                            nowMs()));
         }
         handler.handle(exchange.translated(exchange.version(), request, use::answer));
         use.isHandled();
+    }
+
+    private long nowMs() {
+        return clock.nanoTime() / 1_000_000;
     }
 
     /** What one request uses. Belongs to the connection's event loop. */
@@ -99,15 +111,28 @@ final class MeteredHandler implements ApiHandler {
 
         private long countBytes(@Nullable ApiMessage answer, long nowMs) {
             if (exchange.api().key() == ApiKeys.PRODUCE.id) {
-                return count(QuotaKey.PRODUCER_BYTE_RATE, exchange.frame().readableBytes(), nowMs);
+                return count(QuotaKey.PRODUCER_BYTE_RATE, 0, nowMs);
             }
-            return answer instanceof FetchResponseData fetched
-                    ? count(QuotaKey.CONSUMER_BYTE_RATE, recordBytes(fetched), nowMs)
-                    : 0;
+            if (!(answer instanceof FetchResponseData fetched)) {
+                return 0;
+            }
+            // Another connection of this client may have used up the quota.
+            long owedMs = count(QuotaKey.CONSUMER_BYTE_RATE, 0, nowMs);
+            if (owedMs > 0) {
+                dropRecords(fetched);
+                return owedMs;
+            }
+            return count(QuotaKey.CONSUMER_BYTE_RATE, recordBytes(fetched), nowMs);
         }
 
         private long count(QuotaKey key, double amount, long nowMs) {
             return quotas.count(user, exchange.clientId(), key, amount, nowMs);
+        }
+    }
+
+    private static void dropRecords(FetchResponseData fetched) {
+        for (var topic : fetched.responses()) {
+            topic.partitions().forEach(partition -> partition.setRecords(MemoryRecords.EMPTY));
         }
     }
 

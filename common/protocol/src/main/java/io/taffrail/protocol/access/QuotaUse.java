@@ -34,6 +34,11 @@ abstract sealed class QuotaUse {
         return waitMs <= 0 ? 0 : Math.clamp(Math.round(waitMs), 0, Integer.MAX_VALUE);
     }
 
+    /** How much may be used now before a wait begins; negative during a wait. */
+    final synchronized double left(double limit, long nowMs) {
+        return -record(0, limit, nowMs) * limit / 1_000;
+    }
+
     final synchronized long idleMs(long nowMs) {
         return nowMs - countedMs;
     }

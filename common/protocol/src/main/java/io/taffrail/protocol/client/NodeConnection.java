@@ -41,7 +41,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeConnection extends ChannelInboundHandlerAdapter {
 
-    private static final String SOFTWARE_NAME = "taffrail";
     private static final short ASKING_VERSION = 3;
 
     private final NodeAddress address;
@@ -95,7 +94,7 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
         }
         var request =
                 new ApiVersionsRequestData()
-                        .setClientSoftwareName(SOFTWARE_NAME)
+                        .setClientSoftwareName(ApiCatalog.SOFTWARE_NAME)
                         .setClientSoftwareVersion(Release.VERSION);
         ask(request, ASKING_VERSION)
                 .thenAccept(answer -> onVersions((ApiVersionsResponseData) answer));

@@ -88,6 +88,14 @@ final class LegacyFetch implements ApiHandler {
     }
 
     private void onAnswer(Exchange exchange, FetchRequestData request, FetchResponseData answer) {
+        if (exchange.isShortOfMemory()) {
+            // Conversion copies the records. The client fetches them again, and waits for memory
+            // then.
+            answer.responses()
+                    .forEach(topic ->
+                            topic.partitions()
+                                    .forEach(data -> data.setRecords(MemoryRecords.EMPTY)));
+        }
         var form = new Form(request, exchange.version());
         form.convert(answer);
         if (form.hasMoved && !form.hasNews) {

@@ -12,10 +12,12 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.EventExecutor;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.security.ListenerSecurity;
+import io.taffrail.protocol.wire.ApiCatalog;
 import io.taffrail.protocol.wire.FrameReader;
-import io.taffrail.protocol.wire.FrameWriter;
 import io.taffrail.protocol.wire.MalformedFrame;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -24,16 +26,20 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client. Requests are handed on as they come, and answered in the order in which they came.
- * Reading stops while too much is unanswered, here or on the whole listener, or while the client
- * does not read its answers: a client that pipelines without end waits on its own socket.
+ * One client. Requests take effect and get their responses in the order in which they arrived.
+ * Reading stops before a request that cannot run yet, so a client that pipelines without end waits
+ * on its own socket.
  */
 final class Connection extends ChannelInboundHandlerAdapter {
 
@@ -42,22 +48,30 @@ final class Connection extends ChannelInboundHandlerAdapter {
     // Connected and not accepted yet: longer, when all of the process is held.
     private static final long ACCEPT_NS_MAX = 1_000_000_000;
 
+    /** Unsent responses at which requests that may be pipelined are no longer read. */
+    private static final int BACKLOG_BYTES_MAX = 256 * 1024;
+
+    private static final Pattern NODE_NAME =
+            Pattern.compile("(broker|gateway)-\\d{1,9}(@\\d{1,18})?");
+
     private final Channel channel;
     private final String listener;
-    private final RequestParser parser;
     private final ServerConfig config;
-    private final RequestMemory memory;
+    private final LongAdder heldBytes;
     private final Clock clock;
     private final RequestObserver observer;
     private final ConnectionAccess access;
     private final SignIn signIn;
-    private final FrameTurn frameTurn;
+    private final Intake intake;
+    private final Outbound outbound;
+    private final StallWatch stalls;
     private final FrameReader frames;
     private final ReadingPause pause;
 
     private final Deque<Exchange> unanswered = new ArrayDeque<>();
     private int unansweredBytes;
-    private boolean waitsForMemory;
+    private boolean isNodeSoftware;
+    private boolean isNamedAsNode;
     private boolean refused;
     private boolean hasAnswered;
     private long sentAfterNs;
@@ -67,8 +81,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             String listener,
             RequestParser parser,
             ServerConfig config,
-            RequestMemory memory,
-            ArrivingFrames arriving,
+            LongAdder heldBytes,
             Clock clock,
             RequestObserver observer,
             ConnectionAccess access,
@@ -76,19 +89,20 @@ final class Connection extends ChannelInboundHandlerAdapter {
             SignInNotices notices) {
         this.channel = channel;
         this.listener = listener;
-        this.parser = parser;
         this.config = config;
-        this.memory = memory;
+        this.heldBytes = heldBytes;
         this.clock = clock;
         this.observer = observer;
         this.access = access;
         this.signIn = new SignIn(this, asked, access, notices, clock);
-        this.frameTurn = new FrameTurn(arriving, this, clock);
+        this.intake = new Intake(this, channel, parser, config.memory());
+        this.outbound = new Outbound(channel, config.memory(), this::onDrained);
+        this.stalls = new StallWatch(this, intake, outbound);
         this.frames =
                 new FrameReader(
                         RequestParser.HEADER_BYTES_MIN,
                         asked.mustSignIn() ? asked.strangersBytesMax() : config.requestBytesMax(),
-                        frameTurn);
+                        intake);
         this.pause = new ReadingPause(this, clock);
         this.sentAfterNs = clock.nanoTime() - ACCEPT_NS_MAX;
     }
@@ -98,22 +112,43 @@ final class Connection extends ChannelInboundHandlerAdapter {
         ByteBuf frame = (ByteBuf) message;
         if (refused) {
             frame.release();
-            return;
-        }
-        if (signIn.takesBareToken()) {
+        } else if (signIn.takesBareToken()) {
             signIn.goOn(frame);
+        } else if (!signIn.lets(frame.getShort(frame.readerIndex()))) {
+            frame.release();
+        } else {
+            intake.accept(frame);
             return;
         }
-        if (!signIn.lets(frame.getShort(frame.readerIndex()))) {
-            frame.release();
-            return;
+        intake.skip();
+    }
+
+    /**
+     * Whether a request of that API can run now. As in Kafka, it waits for the response to the one
+     * before. Writes of one kind are pipelined, since they take effect in order. Nodes multiplex
+     * independent requests on one connection.
+     */
+    boolean isReadyFor(short apiKey) {
+        if (refused || pause.isOn()) {
+            return false;
         }
-        RequestParser.Parsed parsed;
-        try {
-            parsed = parser.parse(frame);
-        } catch (MalformedFrame e) {
-            frame.release();
-            throw e;
+        Exchange last = unanswered.peekLast();
+        boolean isWrite = apiKey == ApiKeys.PRODUCE.id || apiKey == ApiKeys.OFFSET_COMMIT.id;
+        if (isNodeSoftware || isWrite && (last == null || last.api().key() == apiKey)) {
+            return unansweredBytes < config.connectionBytesMax()
+                    && unanswered.size() < config.connectionRequestsMax()
+                    && outbound.backlogBytes() < BACKLOG_BYTES_MAX;
+        }
+        return last == null && outbound.backlogBytes() == 0;
+    }
+
+    void handle(RequestParser.Parsed parsed, ByteBuf frame, Intake.Leases leases) {
+        if (parsed.request() instanceof ApiVersionsRequestData hello) {
+            isNodeSoftware = hello.clientSoftwareName().equals(ApiCatalog.SOFTWARE_NAME);
+            isNamedAsNode =
+                    isNodeSoftware
+                            && parsed.clientId() != null
+                            && NODE_NAME.matcher(parsed.clientId()).matches();
         }
         var exchange =
                 new Exchange(
@@ -124,31 +159,49 @@ final class Connection extends ChannelInboundHandlerAdapter {
                         parsed.clientId(),
                         parsed.request(),
                         frame,
+                        leases,
                         clock.nanoTime());
         unanswered.add(exchange);
         unansweredBytes += exchange.frameBytes();
-        memory.take(exchange.frameBytes());
+        heldBytes.add(exchange.frameBytes());
         exchange.attempt(() -> parsed.handler().handle(exchange));
-        regulateReading();
+        if (leases.heap().isPooled()) {
+            watchMemory();
+        }
     }
 
-    @Override
-    public void channelReadComplete(ChannelHandlerContext context) {
-        channel.flush();
+    /**
+     * Whether the peer is another node. One that authenticates with the node secret has proved it.
+     * Otherwise its software name and client id must be those of a node, and it must have the
+     * permission that replication needs.
+     */
+    boolean isInternal() {
+        return access.caller().isNode()
+                || isNamedAsNode && access.now().allowsOnCluster(Operation.CLUSTER_ACTION);
     }
 
-    @Override
-    public void channelWritabilityChanged(ChannelHandlerContext context) {
-        onAnswered();
+    boolean isEnding() {
+        return refused;
+    }
+
+    boolean isShortOfResponseMemory() {
+        return config.memory().pool(NodeMemory.Use.RESPONSES).isExhausted() && !isInternal();
+    }
+
+    void watchMemory() {
+        stalls.start();
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        for (Exchange exchange : unanswered) {
-            release(exchange);
-        }
+        intake.close();
+        List<Exchange> abandoned = unanswered();
         unanswered.clear();
         unansweredBytes = 0;
+        for (Exchange exchange : abandoned) {
+            exchange.interrupt();
+            release(exchange);
+        }
     }
 
     @Override
@@ -216,12 +269,22 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** Sends what can be sent: an answer is there, or room for one. On the event loop. */
     void onAnswered() {
         writeAnswers();
-        channel.flush();
+        outbound.flush();
+        if (outbound.backlogBytes() > 0) {
+            watchMemory();
+        }
+        regulateReading();
+    }
+
+    private void onDrained() {
+        if (outbound.backlogBytes() == 0) {
+            stalls.onBacklogSent();
+        }
         regulateReading();
     }
 
     private void writeAnswers() {
-        while (!unanswered.isEmpty() && unanswered.peek().isDone() && channel.isWritable()) {
+        while (!unanswered.isEmpty() && unanswered.peek().isDone()) {
             Exchange exchange = unanswered.remove();
             ApiMessage response = exchange.response();
             if (response != null) {
@@ -251,15 +314,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void write(Exchange exchange, ApiMessage response) {
-        List<Object> parts;
         try {
-            parts =
-                    FrameWriter.response(
-                            channel.alloc(),
-                            exchange.api(),
-                            exchange.version(),
-                            exchange.correlationId(),
-                            response);
+            outbound.write(exchange, response, isInternal());
         } catch (RuntimeException failure) {
             LOG.error(
                     "cannot write the response to {} v{}",
@@ -267,16 +323,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
                     exchange.version(),
                     failure);
             refuse("a response could not be written");
-            return;
-        }
-        for (Object part : parts) {
-            channel.write(part, channel.voidPromise());
         }
     }
 
     private void release(Exchange exchange) {
         ReferenceCountUtil.release(exchange.frame());
-        memory.giveBack(exchange.frameBytes());
+        exchange.leases().release();
+        heldBytes.add(-exchange.frameBytes());
     }
 
     /** Cuts what comes in into requests. */
@@ -296,15 +349,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         channel.writeAndFlush(Unpooled.wrappedBuffer(bytes), channel.voidPromise());
     }
 
-    /** Whether more would be read if more came. Any thread. */
-    boolean isRead() {
-        return channel.config().isAutoRead();
-    }
-
-    /** On the event loop, while the connection lives. */
+    /** Runs it on the event loop, if the connection is still open now. Any thread. */
     void later(Runnable task, long ms) {
         if (channel.isActive()) {
-            channel.eventLoop().schedule(task, ms, TimeUnit.MILLISECONDS);
+            onLoop(() -> channel.eventLoop().schedule(task, ms, TimeUnit.MILLISECONDS));
         }
     }
 
@@ -315,25 +363,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     /** On the event loop. */
     void regulateReading() {
-        boolean hasRoom =
-                unansweredBytes < config.connectionBytesMax()
-                        && unanswered.size() < config.connectionRequestsMax()
-                        && channel.isWritable();
-        boolean memoryHasRoom = !memory.isExhausted();
-        boolean mayRead = hasRoom && memoryHasRoom && !frameTurn.waits() && !pause.isOn();
-        if (mayRead && !isRead()) {
-            frameTurn.onReadAgain();
-        }
-        channel.config().setAutoRead(mayRead);
-        if (hasRoom && !memoryHasRoom && !waitsForMemory && channel.isActive()) {
-            waitsForMemory = true;
-            memory.whenRoom(() -> onLoop(this::onMemoryHasRoom));
-        }
-    }
-
-    private void onMemoryHasRoom() {
-        waitsForMemory = false;
-        regulateReading();
+        intake.resume();
     }
 
     EventExecutor executor() {

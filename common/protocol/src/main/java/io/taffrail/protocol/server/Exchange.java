@@ -39,13 +39,22 @@ public final class Exchange {
 
     private final AtomicBoolean answered = new AtomicBoolean();
 
-    // One for an exchange and all that it is translated to: they end one connection.
-    private final AtomicBoolean isLast;
+    private final Shared shared;
 
     // Owned by the connection's event loop.
     private boolean done;
     private @Nullable ApiMessage response;
-    private @Nullable Runnable onInterrupt;
+
+    /** One for an exchange and all that it is translated to. */
+    private static final class Shared {
+        final Intake.Leases leases;
+        volatile boolean isLast;
+        @Nullable Runnable onInterrupt;
+
+        Shared(Intake.Leases leases) {
+            this.leases = leases;
+        }
+    }
 
     Exchange(
             Connection connection,
@@ -55,6 +64,7 @@ public final class Exchange {
             @Nullable String clientId,
             ApiMessage request,
             ByteBuf frame,
+            Intake.Leases leases,
             long receivedNs) {
         this(
                 connection,
@@ -67,7 +77,7 @@ public final class Exchange {
                 receivedNs,
                 null,
                 null,
-                new AtomicBoolean());
+                new Shared(leases));
     }
 
     private Exchange(
@@ -81,7 +91,7 @@ public final class Exchange {
             long receivedNs,
             @Nullable Consumer<@Nullable ApiMessage> taker,
             @Nullable Access ofClient,
-            AtomicBoolean isLast) {
+            Shared shared) {
         this.connection = connection;
         this.api = api;
         this.version = version;
@@ -94,7 +104,7 @@ public final class Exchange {
         this.sentAfterNs = connection.sentAfterNs();
         this.taker = taker;
         this.ofClient = ofClient;
-        this.isLast = isLast;
+        this.shared = shared;
     }
 
     /**
@@ -117,7 +127,7 @@ public final class Exchange {
                 receivedNs,
                 taker,
                 ofClient,
-                isLast);
+                shared);
     }
 
     /**
@@ -139,7 +149,7 @@ public final class Exchange {
                 receivedNs,
                 taker,
                 Access.toEverything(caller),
-                isLast);
+                shared);
     }
 
     /** The request, as the class that the handler's key stands for. */
@@ -224,16 +234,32 @@ public final class Exchange {
 
     /** For a request that waits: how to respond early. On the event loop. */
     public void onInterrupt(Runnable respondNow) {
-        onInterrupt = respondNow;
+        shared.onInterrupt = respondNow;
     }
 
     /** Ends the wait of the earlier requests of this connection. On the event loop. */
     public void interruptEarlier() {
-        for (Exchange earlier : connection.unanswered()) {
-            if (earlier.onInterrupt != null) {
-                earlier.attempt(earlier.onInterrupt);
-            }
+        connection.unanswered().forEach(Exchange::interrupt);
+    }
+
+    void interrupt() {
+        if (shared.onInterrupt != null) {
+            attempt(shared.onInterrupt);
         }
+    }
+
+    Intake.Leases leases() {
+        return shared.leases;
+    }
+
+    /** Whether a node sends this request for itself. */
+    public boolean isOfNode() {
+        return ofClient == null ? connection.isInternal() : ofClient.caller().isNode();
+    }
+
+    /** Whether slow clients hold all memory for responses, so that this one should be short. */
+    public boolean isShortOfMemory() {
+        return connection.isShortOfResponseMemory();
     }
 
     /** Answers; the response leaves when all earlier requests of the connection have theirs. */
@@ -251,7 +277,7 @@ public final class Exchange {
      * is not read.
      */
     public void respondLast(ApiMessage answer) {
-        isLast.set(true);
+        shared.isLast = true;
         finish(answer);
     }
 
@@ -320,7 +346,7 @@ public final class Exchange {
     }
 
     boolean isLast() {
-        return isLast.get();
+        return shared.isLast;
     }
 
     @Nullable ApiMessage response() {

@@ -33,7 +33,6 @@ final class ReadingPause {
         }
         isOn = true;
         endNs = newEndNs;
-        connection.regulateReading();
         connection.later(this::look, ms);
     }
 

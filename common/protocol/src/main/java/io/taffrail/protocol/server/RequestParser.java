@@ -17,11 +17,17 @@ final class RequestParser {
 
     static final int HEADER_BYTES_MIN = 2 + 2 + 4;
 
+    /** A partition of a waiting fetch takes this much; other elements take less. */
+    private static final int ELEMENT_BYTES = 512;
+
+    private static final int BATCHES_FROM = 3;
+
     private final ApiRouter router;
     private final int controlRequestBytesMax;
 
     /**
      * @param version of the answer, which for ApiVersions may be lower than the one asked for
+     * @param heapBytes an estimate of the heap that the request and its response take
      */
     record Parsed(
             Api api,
@@ -29,14 +35,29 @@ final class RequestParser {
             int correlationId,
             @Nullable String clientId,
             ApiMessage request,
-            ApiHandler handler) {}
+            ApiHandler handler,
+            long heapBytes) {}
 
     RequestParser(ApiRouter router, int controlRequestBytesMax) {
         this.router = router;
         this.controlRequestBytesMax = controlRequestBytesMax;
     }
 
+    /** Whether requests of that API carry records, which stay in their frame. */
+    static boolean hasRecords(short key) {
+        return key == ApiKeys.PRODUCE.id
+                || key == ApiCatalog.APPEND_IF
+                || key == ApiCatalog.KEYED_WRITE;
+    }
+
     Parsed parse(ByteBuf frame) {
+        return parse(frame, Long.MAX_VALUE);
+    }
+
+    /**
+     * @param heapBytesMax a request whose elements would take more is rejected while it is read
+     */
+    Parsed parse(ByteBuf frame, long heapBytesMax) {
         ByteBuffer bytes = frame.nioBuffer();
         short key = bytes.getShort(bytes.position());
         short version = bytes.getShort(bytes.position() + 2);
@@ -45,10 +66,7 @@ final class RequestParser {
         if (handler == null || api == null) {
             throw new MalformedFrame("unsupported API key " + key);
         }
-        boolean hasRecords =
-                key == ApiKeys.PRODUCE.id
-                        || key == ApiCatalog.APPEND_IF
-                        || key == ApiCatalog.KEYED_WRITE;
+        boolean hasRecords = hasRecords(key);
         boolean tooLarge = !hasRecords && bytes.remaining() > controlRequestBytesMax;
         if (tooLarge) {
             throw new MalformedFrame(
@@ -74,11 +92,24 @@ final class RequestParser {
                             + handler.range().max());
         }
         try {
-            var accessor = new BoundedAccessor(bytes);
+            var accessor =
+                    new BoundedAccessor(
+                            bytes, (int) Math.min(Integer.MAX_VALUE, heapBytesMax / ELEMENT_BYTES));
             var header = new RequestHeaderData(accessor, api.requestHeaderVersion(version));
             ApiMessage request = handler.read(api, accessor, version);
+            // Message sets of old clients are converted on the heap.
+            boolean isCopied = !hasRecords || key == ApiKeys.PRODUCE.id && version < BATCHES_FROM;
+            long heapBytes =
+                    accessor.elements() * ELEMENT_BYTES
+                            + (isCopied ? 2L * frame.readableBytes() : 0);
             return new Parsed(
-                    api, version, header.correlationId(), header.clientId(), request, handler);
+                    api,
+                    version,
+                    header.correlationId(),
+                    header.clientId(),
+                    request,
+                    handler,
+                    heapBytes);
         } catch (RuntimeException e) {
             throw new MalformedFrame(
                     "cannot parse " + api.name() + " v" + version + ": " + e.getMessage());
@@ -93,7 +124,7 @@ final class RequestParser {
         int correlationId = bytes.getInt(bytes.position() + 4);
         var request = new ApiVersionsRequestData().setClientSoftwareName("");
         return new Parsed(
-                api, (short) 0, correlationId, null, new UnknownVersion(request), handler);
+                api, (short) 0, correlationId, null, new UnknownVersion(request), handler, 0);
     }
 
     /** Marks an ApiVersions request whose version is unknown. */

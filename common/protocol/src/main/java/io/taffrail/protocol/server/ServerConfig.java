@@ -1,7 +1,7 @@
 package io.taffrail.protocol.server;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.netty.util.internal.PlatformDependent;
+import io.taffrail.kernel.memory.NodeMemory;
 import java.lang.management.ManagementFactory;
 
 /**
@@ -15,7 +15,7 @@ import java.lang.management.ManagementFactory;
  *     so it is smaller where that is small
  * @param connectionBytesMax bytes of unanswered requests at which a connection is no longer read
  * @param connectionRequestsMax unanswered requests at which a connection is no longer read
- * @param totalBytesMax bytes of unanswered requests at which no connection is read any more
+ * @param memory the pools that requests and responses reserve from
  * @param connectionsMax open connections; one more is closed at once
  * @param idleMsMax a connection without traffic for this long is closed
  */
@@ -27,7 +27,7 @@ public record ServerConfig(
         int controlRequestBytesMax,
         int connectionBytesMax,
         int connectionRequestsMax,
-        long totalBytesMax,
+        NodeMemory memory,
         int connectionsMax,
         long idleMsMax) {
 
@@ -36,8 +36,6 @@ public record ServerConfig(
 
     /** A request is there twice or more while it is answered. */
     private static final int HEAP_SHARE = 8;
-
-    private static final long TOTAL_BYTES_MAX = 192L << 20;
 
     /** An idle connection takes a tenth of it. */
     private static final int CONNECTION_HEAP_BYTES = 24 * 1024;
@@ -68,7 +66,7 @@ public record ServerConfig(
                 (int) Math.min(REQUEST_BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_SHARE),
                 8 * 1024 * 1024,
                 256,
-                Math.min(TOTAL_BYTES_MAX, PlatformDependent.maxDirectMemory() * 3 / 8),
+                NodeMemory.OF_PROCESS,
                 roomForConnections(),
                 600_000);
     }

@@ -5,7 +5,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.timeout.IdleStateHandler;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -42,13 +42,9 @@ public final class WireServer implements AutoCloseable {
     /** So soon after this node knows of another password, connections with the old one end. */
     private static final long LOOK_MS = 1_000;
 
-    private static final WriteBufferWaterMark WATER_MARK =
-            new WriteBufferWaterMark(256 * 1024, 1024 * 1024);
-
     private final EventLoopGroup group;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-    private final RequestMemory memory;
-    private final ArrivingFrames arriving;
+    private final LongAdder heldBytes = new LongAdder();
     private final ServerConfig config;
     private final RequestParser parser;
     private final Clock clock;
@@ -74,8 +70,7 @@ public final class WireServer implements AutoCloseable {
             Supplier<AccessRules> access,
             Function<String, ListenerSecurity> security) {
         this.group = Transport.group(config.ioThreads(), "kafka-io");
-        this.memory = new RequestMemory(config.totalBytesMax());
-        this.arriving = new ArrivingFrames(config.totalBytesMax() / 2);
+
         this.config = config;
         this.parser =
                 new RequestParser(router.add(SignInHandler.all()), config.controlRequestBytesMax());
@@ -145,7 +140,6 @@ public final class WireServer implements AutoCloseable {
                         .option(ChannelOption.SO_REUSEADDR, true)
                         .childOption(ChannelOption.TCP_NODELAY, true)
                         .childOption(ChannelOption.SO_KEEPALIVE, true)
-                        .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
                         .childHandler(
                                 new ChannelInitializer<Channel>() {
                                     @Override
@@ -253,8 +247,7 @@ public final class WireServer implements AutoCloseable {
                         listener,
                         parser,
                         config,
-                        memory,
-                        arriving,
+                        heldBytes,
                         clock,
                         observer,
                         new ConnectionAccess(access, asked, asked.stranger(hostOf(channel))),
@@ -306,7 +299,7 @@ public final class WireServer implements AutoCloseable {
 
     /** Bytes of requests that are not answered yet. */
     public long heldRequestBytes() {
-        return memory.heldBytes();
+        return heldBytes.sum();
     }
 
     /** Stops accepting, closes the connections, and waits until their loops have ended. */

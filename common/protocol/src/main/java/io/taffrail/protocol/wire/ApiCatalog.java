@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** Every API that can stand in a frame: Kafka's, and those of our own. */
 public final class ApiCatalog {
 
+    /** The software name that nodes send in ApiVersions (KIP-511). */
+    public static final String SOFTWARE_NAME = "taffrail";
+
     /** Following the metadata log; outside of the numbers that Kafka uses. */
     public static final short FOLLOW_METADATA = 20_000;
 

@@ -13,12 +13,50 @@ public final class BoundedAccessor extends ByteBufferAccessor {
     /** As in Kafka 4.4: no request that a client sends has arrays anywhere near this long. */
     static final int ARRAY_ELEMENTS_MAX = 1_000_000;
 
-    public BoundedAccessor(ByteBuffer buffer) {
+    private final int elementsMax;
+    private int lastNumber;
+    private long elements;
+
+    /**
+     * @param elementsMax the limit for all arrays of the message together
+     */
+    public BoundedAccessor(ByteBuffer buffer, int elementsMax) {
         super(buffer);
+        this.elementsMax = elementsMax;
+    }
+
+    /** The array elements that were read: topics, partitions, groups and so on. */
+    public long elements() {
+        return elements;
     }
 
     @Override
+    public int readInt() {
+        lastNumber = super.readInt();
+        return lastNumber;
+    }
+
+    @Override
+    public int readUnsignedVarint() {
+        int number = super.readUnsignedVarint();
+        // A compact array's length is stored plus one.
+        lastNumber = number - 1;
+        return number;
+    }
+
+    /** Readers call this once per array, right after they have read its length. */
+    @Override
     public int remaining() {
-        return Math.min(super.remaining(), ARRAY_ELEMENTS_MAX);
+        int remaining = Math.min(super.remaining(), ARRAY_ELEMENTS_MAX);
+        if (lastNumber > 0 && lastNumber <= remaining) {
+            elements += lastNumber;
+        }
+        lastNumber = 0;
+        if (elements > elementsMax) {
+            throw new IllegalArgumentException(
+                    "it lists more than %d topics, partitions or other elements, the limit for this node's heap: send smaller requests, or increase TAFFRAIL_HEAP"
+                            .formatted(elementsMax));
+        }
+        return remaining;
     }
 }

@@ -1,96 +1,177 @@
 package io.taffrail.protocol.wire;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts the byte stream into frames. The length is checked before any memory is taken, and memory is
- * taken as bytes arrive, never on the word of a length alone: a peer that announces 100 MB and
- * sends nothing costs {@value #FIRST_CHUNK_BYTES} bytes.
+ * Splits a stream into length-prefixed frames. A frame is allocated only after its {@link Gate} has
+ * admitted it, and grows with the bytes that arrive.
  */
 public final class FrameReader extends ChannelInboundHandlerAdapter {
 
     private static final int LENGTH_BYTES = 4;
+    private static final int KEY_BYTES = 2;
     private static final int FIRST_CHUNK_BYTES = 16 * 1024;
 
-    /** Told of frames that hold memory while the rest of them is on its way. On the event loop. */
-    public interface LargeFrames {
+    /** Decides when the next frame is read. Called on the event loop. */
+    public interface Gate {
 
-        LargeFrames UNOBSERVED =
-                new LargeFrames() {
-                    @Override
-                    public void onBegun(int frameBytes) {}
+        Gate OPEN = (_, _) -> true;
 
-                    @Override
-                    public void onMore() {}
+        /**
+         * @param apiKey the first two bytes of the frame
+         * @return false to stop before this frame, until {@link #resume}
+         */
+        boolean admits(int frameBytes, short apiKey);
 
-                    @Override
-                    public void onEnded() {}
-                };
-
-        /** More than a few kilobytes of it are there, and not all. */
-        void onBegun(int frameBytes);
-
-        void onMore();
-
-        /** All of it is there, or never will be. */
-        void onEnded();
+        /**
+         * The reader has used all input that it could.
+         *
+         * @param bufferedBytes the memory of the input that waits behind the gate
+         */
+        default void onIdle(boolean isStopped, int bufferedBytes) {}
     }
 
-    private final LargeFrames largeFrames;
+    private final Gate gate;
+    private final Deque<ByteBuf> input = new ArrayDeque<>(1);
 
     private int frameBytesMin;
     private int frameBytesMax;
 
-    private int lengthBytesRead;
+    private @Nullable ChannelHandlerContext context;
+    private int prefixBytesRead;
     private int length;
-    private boolean isLarge;
+    private int key;
     private @Nullable ByteBuf frame;
+    private boolean isReading;
+    private boolean isOver;
 
-    /**
-     * @param frameBytesMin the smallest frame that can mean anything
-     * @param frameBytesMax the largest frame that is taken
-     */
     public FrameReader(int frameBytesMin, int frameBytesMax) {
-        this(frameBytesMin, frameBytesMax, LargeFrames.UNOBSERVED);
+        this(frameBytesMin, frameBytesMax, Gate.OPEN);
     }
 
-    public FrameReader(int frameBytesMin, int frameBytesMax, LargeFrames largeFrames) {
+    public FrameReader(int frameBytesMin, int frameBytesMax, Gate gate) {
         this.frameBytesMin = frameBytesMin;
         this.frameBytesMax = frameBytesMax;
-        this.largeFrames = largeFrames;
+        this.gate = gate;
     }
 
-    /** Sets other bounds, for frames that begin from now on. On the event loop. */
+    /** Sets the size limits of the frames that begin from now on. On the event loop. */
     public void bound(int bytesMin, int bytesMax) {
         frameBytesMin = bytesMin;
         frameBytesMax = bytesMax;
     }
 
-    @Override
-    public void channelRead(ChannelHandlerContext context, Object message) {
-        ByteBuf in = (ByteBuf) message;
-        try {
-            while (in.isReadable()) {
-                readSome(context, in);
-            }
-        } finally {
-            in.release();
-        }
+    /** How many bytes of an admitted frame have not arrived yet; 0 between frames. */
+    public int missingBytes() {
+        return frame == null ? 0 : length - frame.writerIndex();
     }
 
-    private void readSome(ChannelHandlerContext context, ByteBuf in) {
-        while (lengthBytesRead < LENGTH_BYTES && in.isReadable()) {
-            length = (length << 8) | in.readUnsignedByte();
-            lengthBytesRead++;
-        }
-        if (lengthBytesRead < LENGTH_BYTES) {
+    @Override
+    public void handlerAdded(ChannelHandlerContext added) {
+        context = added;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext unused, Object message) {
+        input.add((ByteBuf) message);
+        resume();
+    }
+
+    /** Continues with the input that was left at the gate. On the event loop. */
+    public void resume() {
+        ChannelHandlerContext present = context;
+        if (isReading || present == null) {
             return;
         }
+        isReading = true;
+        boolean isStopped = false;
+        try {
+            do {
+                ByteBuf in = input.isEmpty() ? Unpooled.EMPTY_BUFFER : input.element();
+                isStopped = isOver || !readSome(present, in);
+                if (!input.isEmpty() && !in.isReadable()) {
+                    input.remove().release();
+                }
+            } while (!isStopped && !input.isEmpty());
+        } catch (MalformedFrame malformed) {
+            isOver = true;
+            present.fireExceptionCaught(malformed);
+        } finally {
+            isReading = false;
+        }
+        if (isOver) {
+            discard();
+        }
+        int bufferedBytes = 0;
+        for (ByteBuf each : input) {
+            bufferedBytes += each.capacity();
+        }
+        gate.onIdle(isStopped, bufferedBytes);
+    }
+
+    /** Returns false if the gate is closed. */
+    private boolean readSome(ChannelHandlerContext present, ByteBuf in) {
+        ByteBuf current = frame;
+        if (current == null) {
+            if (!readPrefix(in)) {
+                return true;
+            }
+            if (!gate.admits(length, (short) key)) {
+                return false;
+            }
+            int firstBytes = Math.max(FIRST_CHUNK_BYTES, KEY_BYTES + in.readableBytes());
+            current = present.alloc().directBuffer(Math.min(length, firstBytes), length);
+            frame = current;
+            for (int left = Math.min(KEY_BYTES, length); left > 0; left--) {
+                current.writeByte(key >> (Byte.SIZE * (left - 1)));
+            }
+        }
+        int takeBytes = Math.min(in.readableBytes(), length - current.writerIndex());
+        if (current.writableBytes() < takeBytes) {
+            // Doubling keeps the copying linear while memory follows what has really arrived.
+            long wantedBytes = Math.max(2L * current.capacity(), current.writerIndex() + takeBytes);
+            current.capacity((int) Math.min(length, wantedBytes));
+        }
+        if (takeBytes > 0) {
+            current.writeBytes(in, takeBytes);
+        }
+        if (current.writerIndex() == length) {
+            frame = null;
+            prefixBytesRead = 0;
+            length = 0;
+            key = 0;
+            present.fireChannelRead(current);
+        }
+        return true;
+    }
+
+    /** Returns whether the length and the API key are complete. */
+    private boolean readPrefix(ByteBuf in) {
+        while (prefixBytesRead < LENGTH_BYTES && in.isReadable()) {
+            length = (length << Byte.SIZE) | in.readUnsignedByte();
+            if (++prefixBytesRead == LENGTH_BYTES) {
+                checkLength();
+            }
+        }
+        if (prefixBytesRead < LENGTH_BYTES) {
+            return false;
+        }
+        int prefixBytes = LENGTH_BYTES + Math.min(KEY_BYTES, length);
+        while (prefixBytesRead < prefixBytes && in.isReadable()) {
+            key = (key << Byte.SIZE) | in.readUnsignedByte();
+            prefixBytesRead++;
+        }
+        return prefixBytesRead == prefixBytes;
+    }
+
+    private void checkLength() {
         if (length < frameBytesMin || length > frameBytesMax) {
-            in.skipBytes(in.readableBytes());
             if (Encryption.isSeenIn(length)) {
                 throw new MalformedFrame(
                         "the peer uses TLS, but this connection is plaintext: set the same security protocol on both"
@@ -105,53 +186,26 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
                             + frameBytesMax
                             + " bytes");
         }
-        ByteBuf current = frame;
-        if (current == null) {
-            int firstBytes = Math.min(length, Math.max(FIRST_CHUNK_BYTES, in.readableBytes()));
-            current = context.alloc().directBuffer(firstBytes, length);
-            frame = current;
-        }
-        int takeBytes = Math.min(in.readableBytes(), length - current.writerIndex());
-        if (current.writableBytes() < takeBytes) {
-            // Doubling keeps the copying linear while memory follows what has really arrived.
-            long wantedBytes = Math.max(2L * current.capacity(), current.writerIndex() + takeBytes);
-            current.capacity((int) Math.min(length, wantedBytes));
-        }
-        current.writeBytes(in, takeBytes);
-        if (current.writerIndex() == length) {
-            frame = null;
-            lengthBytesRead = 0;
-            length = 0;
-            endLarge();
-            context.fireChannelRead(current);
-        } else if (isLarge) {
-            largeFrames.onMore();
-        } else if (current.writerIndex() > FIRST_CHUNK_BYTES) {
-            isLarge = true;
-            largeFrames.onBegun(length);
-        }
-    }
-
-    private void endLarge() {
-        if (isLarge) {
-            isLarge = false;
-            largeFrames.onEnded();
-        }
     }
 
     @Override
-    public void channelInactive(ChannelHandlerContext context) {
-        releasePartialFrame();
-        context.fireChannelInactive();
+    public void channelInactive(ChannelHandlerContext present) {
+        // The gate may still want the requests that arrived completely.
+        resume();
+        discard();
+        present.fireChannelInactive();
     }
 
     @Override
-    public void handlerRemoved(ChannelHandlerContext context) {
-        releasePartialFrame();
+    public void handlerRemoved(ChannelHandlerContext unused) {
+        discard();
     }
 
-    private void releasePartialFrame() {
-        endLarge();
+    private void discard() {
+        isOver = true;
+        while (!input.isEmpty()) {
+            input.remove().release();
+        }
         if (frame != null) {
             frame.release();
             frame = null;

@@ -2,7 +2,6 @@ package io.taffrail.protocol.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -33,24 +32,44 @@ public final class FrameWriter implements Writable {
     /** What one frame may copy, so that a fetch of a thousand partitions stays small in memory. */
     private static final int COPIED_BYTES_MAX = 1024 * 1024;
 
-    private final ByteBufAllocator allocator;
-    private final List<Object> parts = new ArrayList<>(2);
-    private ByteBuf buffer;
+    /** The heap that a part takes until it is sent: its object, and its entry in Netty's queue. */
+    private static final int PART_BYTES = 256;
 
-    private FrameWriter(ByteBufAllocator allocator, int bufferBytes) {
-        this.allocator = allocator;
+    private final ByteBuf buffer;
+    private final List<Region> regions = new ArrayList<>();
+    private int copyBytesLeft;
+
+    /** Records that are sent from their file, after that many bytes of the buffer. */
+    private record Region(int index, RegionRecords records) {}
+
+    private FrameWriter(ByteBufAllocator allocator, int bufferBytes, boolean mayCopy) {
         this.buffer = allocator.directBuffer(bufferBytes);
+        this.copyBytesLeft = mayCopy ? COPIED_BYTES_MAX : 0;
     }
 
-    /** The parts of a response frame, in order: each a ByteBuf or a file region. */
+    /** The memory that the parts of a frame hold until they are sent. */
+    public static long memoryOf(List<Object> parts) {
+        // All buffers are slices of one.
+        ByteBuf first = (ByteBuf) parts.getFirst();
+        ByteBuf whole = parts.size() == 1 ? first : first.unwrap();
+        return whole.capacity() + (long) PART_BYTES * parts.size();
+    }
+
+    /**
+     * The parts of a response frame, in order: each a ByteBuf or a file region.
+     *
+     * @param mayCopy whether small file regions may be read into memory
+     */
     public static List<Object> response(
             ByteBufAllocator allocator,
             Api api,
             short version,
             int correlationId,
-            ApiMessage response) {
+            ApiMessage response,
+            boolean mayCopy) {
         var header = new ResponseHeaderData().setCorrelationId(correlationId);
-        return frame(allocator, header, api.responseHeaderVersion(version), response, version);
+        return frame(
+                allocator, header, api.responseHeaderVersion(version), response, version, mayCopy);
     }
 
     /** The parts of a request frame, in order: each a ByteBuf or a file region. */
@@ -67,7 +86,7 @@ public final class FrameWriter implements Writable {
                         .setRequestApiVersion(version)
                         .setCorrelationId(correlationId)
                         .setClientId(clientId);
-        return frame(allocator, header, api.requestHeaderVersion(version), request, version);
+        return frame(allocator, header, api.requestHeaderVersion(version), request, version, true);
     }
 
     private static List<Object> frame(
@@ -75,48 +94,45 @@ public final class FrameWriter implements Writable {
             Message header,
             short headerVersion,
             Message body,
-            short version) {
+            short version,
+            boolean mayCopy) {
         var cache = new ObjectSerializationCache();
         var size = new MessageSizeAccumulator();
         header.addSize(size, cache, headerVersion);
         body.addSize(size, cache, version);
-        var writer = new FrameWriter(allocator, 4 + size.sizeExcludingZeroCopy());
+        var writer = new FrameWriter(allocator, 4 + size.sizeExcludingZeroCopy(), mayCopy);
         try {
             writer.buffer.writeInt(size.totalSize());
             header.write(writer, cache, headerVersion);
             body.write(writer, cache, version);
-            writer.finishBuffer();
-            return writer.parts;
-        } catch (RuntimeException | Error failure) {
-            writer.releaseAll();
-            throw failure;
+            return writer.parts();
+        } finally {
+            writer.buffer.release();
         }
     }
 
-    private void finishBuffer() {
-        if (buffer.isReadable()) {
-            parts.add(buffer);
-        } else {
-            buffer.release();
+    private List<Object> parts() {
+        if (regions.isEmpty()) {
+            return List.of(buffer.retain());
         }
-    }
-
-    private void releaseAll() {
-        buffer.release();
-        for (Object part : parts) {
-            ReferenceCountUtil.release(part);
+        List<Object> parts = new ArrayList<>(2 * regions.size() + 1);
+        int from = 0;
+        for (Region region : regions) {
+            parts.add(buffer.slice(from, region.index() - from).retain());
+            parts.add(new SharedFileRegion(region.records()));
+            from = region.index();
         }
+        if (from < buffer.writerIndex()) {
+            parts.add(buffer.slice(from, buffer.writerIndex() - from).retain());
+        }
+        return parts;
     }
 
     @Override
     public void writeRecords(BaseRecords records) {
         switch (records) {
             case RegionRecords region when isWorthCopying(region) -> copyRegion(region);
-            case RegionRecords region -> {
-                finishBuffer();
-                parts.add(new SharedFileRegion(region));
-                buffer = allocator.directBuffer(256);
-            }
+            case RegionRecords region -> regions.add(new Region(buffer.writerIndex(), region));
             case MemoryRecords memory -> buffer.writeBytes(memory.buffer().duplicate());
             default ->
                     throw new IllegalArgumentException(
@@ -125,7 +141,7 @@ public final class FrameWriter implements Writable {
     }
 
     private boolean isWorthCopying(RegionRecords region) {
-        return region.sizeInBytes() <= COPY_BELOW_BYTES && buffer.writerIndex() <= COPIED_BYTES_MAX;
+        return region.sizeInBytes() <= Math.min(COPY_BELOW_BYTES, copyBytesLeft);
     }
 
     private void copyRegion(RegionRecords region) {
@@ -133,6 +149,7 @@ public final class FrameWriter implements Writable {
             int left = region.sizeInBytes();
             long position = region.position();
             buffer.ensureWritable(left);
+            copyBytesLeft -= left;
             while (left > 0) {
                 int read = buffer.writeBytes(region.channel(), position, left);
                 if (read <= 0) {

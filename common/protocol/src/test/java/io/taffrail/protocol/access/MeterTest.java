@@ -19,13 +19,22 @@ import io.taffrail.protocol.server.RequestObserver;
 import io.taffrail.protocol.server.ServerConfig;
 import io.taffrail.protocol.server.WireServer;
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.HeartbeatRequest;
+import org.apache.kafka.common.requests.RequestHeader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,7 +56,7 @@ class MeterTest {
                 List.of(
                         new ApiVersionsHandler(
                                 router, () -> new ApiVersionsHandler.Features(-1, List.of()))));
-        router.add(Meter.before(List.of(new Working()), quotas, clock));
+        router.add(Meter.before(List.of(new Working(), new Fetching()), quotas, clock));
         server =
                 WireServer.start(
                         ServerConfig.on("127.0.0.1", 0), router, clock, RequestObserver.NONE);
@@ -57,6 +66,50 @@ class MeterTest {
     @AfterEach
     void stop() {
         server.close();
+    }
+
+    @Test
+    void newConnectionsShareTheConsumerQuotaOfTheirClient() throws Exception {
+        limit(new QuotaEntity(null, "app", null), QuotaKey.CONSUMER_BYTE_RATE, 50_000);
+        int bytes = 0;
+        FetchResponseData last = null;
+        for (int i = 0; i < 8; i++) {
+            try (var client = new NodeClient(ClientConfig.named("app"))) {
+                last =
+                        client.send(
+                                        new NodeAddress("127.0.0.1", server.port()),
+                                        new FetchRequestData().setMaxBytes(400_000),
+                                        FetchResponseData.class)
+                                .get();
+                bytes +=
+                        last.responses().getFirst().partitions().getFirst().records().sizeInBytes();
+            }
+        }
+
+        assertThat(bytes).isBetween(499_000, 502_000);
+        assertThat(last.throttleTimeMs()).isPositive();
+    }
+
+    @Test
+    void aClientIdLikeThatOfANodeDoesNotExemptAClient() throws IOException {
+        limit(new QuotaEntity("ANONYMOUS", null, null), QuotaKey.REQUEST_PERCENTAGE, 0.0995);
+        var header = new RequestHeader(ApiKeys.HEARTBEAT, (short) 3, "gateway-7", 1);
+        ByteBuffer request =
+                new HeartbeatRequest.Builder(new HeartbeatRequestData())
+                        .build((short) 3)
+                        .serializeWithHeader(header);
+        try (var socket = new Socket("127.0.0.1", server.port())) {
+            byte[] frame =
+                    ByteBuffer.allocate(4 + request.remaining())
+                            .putInt(request.remaining())
+                            .put(request)
+                            .array();
+            socket.getOutputStream().write(frame);
+
+            // After the length and the correlation id.
+            assertThat(ByteBuffer.wrap(socket.getInputStream().readNBytes(12)).getInt(8))
+                    .isEqualTo(50);
+        }
     }
 
     @Test
@@ -116,6 +169,29 @@ class MeterTest {
         public void handle(Exchange exchange) {
             clock.advance(WORK_MS);
             exchange.respond(new HeartbeatResponseData());
+        }
+    }
+
+    /** Returns as many bytes as the request allows, but at least one batch. */
+    private static final class Fetching implements ApiHandler {
+        @Override
+        public ApiRange range() {
+            return ApiRange.of(ApiKeys.FETCH, 4, 12);
+        }
+
+        @Override
+        public void handle(Exchange exchange) {
+            int bytes = Math.max(1_000, exchange.request(FetchRequestData.class).maxBytes());
+            var data =
+                    new PartitionData()
+                            .setRecords(MemoryRecords.readableRecords(ByteBuffer.allocate(bytes)));
+            exchange.respond(
+                    new FetchResponseData()
+                            .setResponses(
+                                    List.of(
+                                            new FetchableTopicResponse()
+                                                    .setTopic("t")
+                                                    .setPartitions(List.of(data)))));
         }
     }
 

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.netty.channel.epoll.Epoll;
+import io.taffrail.kernel.memory.NodeMemory;
+import io.taffrail.kernel.memory.NodeMemory.Use;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -33,6 +37,7 @@ class WireServerTest {
     private static final int API_VERSIONS = 18;
 
     private final Echo.Held held = new Echo.Held();
+    private final NodeMemory memory = new NodeMemory(64 << 20, 32 << 20);
     private WireServer server;
 
     @BeforeEach
@@ -45,13 +50,14 @@ class WireServerTest {
                                 router, () -> new ApiVersionsHandler.Features(-1, List.of()))));
         var config =
                 new ServerConfig(
-                        "127.0.0.1", 0, 1, 4 << 20, 1 << 20, 1 << 20, 32, 8 << 20, 5, 60_000);
+                        "127.0.0.1", 0, 1, 4 << 20, 1 << 20, 1 << 20, 32, memory, 5, 60_000);
         server = WireServer.start(config, router, Clock.system(), RequestObserver.NONE);
     }
 
     @AfterEach
     void stop() {
         server.close();
+        assertThat(Use.values()).allMatch(use -> memory.pool(use).takenBytes() == 0);
     }
 
     @Test
@@ -253,19 +259,88 @@ class WireServerTest {
     }
 
     @Test
-    void largeRequestsThatDoNotFitTogetherComeInOneAfterTheOther() throws IOException {
-        // Two of 3 MB where 4 MB may be on their way: the second half of one waits for the other.
+    void aLargeRequestWaitsForMemoryWhileSmallerOnesAndHeartbeatsPass() throws IOException {
+        // The pool for large requests has 4 MB.
         try (var first = new Client(server.port());
-                var second = new Client(server.port())) {
+                var second = new Client(server.port());
+                var small = new Client(server.port())) {
             first.sendPart(3 << 20, produce(1), 1 << 20);
-            second.sendPart(3 << 20, produce(2), 100_000);
             first.sendRest();
-            second.sendRest();
+            await().until(() -> held.exchanges.size() == 1);
+            second.sendPart(3 << 20, produce(2), 1_000);
+            await().until(() -> memory.pool(Use.PRODUCE_LARGE).waitingCount() == 1);
+
+            small.send(heartbeat(3));
+            assertThat(small.receive().getInt()).isEqualTo(3);
+            small.sendPart(500_000, produce(4), 1_000);
+            small.sendRest();
             await().until(() -> held.exchanges.size() == 2);
+
+            held.answerAll();
+            second.sendRest();
+            await().until(() -> held.exchanges.size() == 1);
             held.answerAll();
             assertThat(first.receive().getInt()).isEqualTo(1);
             assertThat(second.receive().getInt()).isEqualTo(2);
         }
+    }
+
+    @Test
+    void aClientThatStallsInsideARequestIsDisconnectedWhenAnotherWaits() throws IOException {
+        try (var stalled = new Client(server.port());
+                var waiting = new Client(server.port())) {
+            stalled.sendPart(2 << 20, produce(1), 1_000);
+            await().until(() -> memory.pool(Use.PRODUCE_MEDIUM).takenBytes() > 0);
+            waiting.sendPart(2 << 20, produce(2), 1_000);
+
+            assertThat(stalled.isClosedByPeer()).isTrue();
+            waiting.sendRest();
+            await().until(() -> held.exchanges.size() == 1);
+        }
+    }
+
+    @Test
+    void aFrameStaysReservedWhileItsHandlerUsesItAfterADisconnect() throws IOException {
+        try (var client = new Client(server.port())) {
+            client.sendPart(500_000, produce(1), 1_000);
+            client.sendRest();
+            await().until(() -> held.exchanges.size() == 1);
+            held.exchanges.element().frame().retain();
+        }
+        await().until(() -> server.heldRequestBytes() == 0);
+        assertThat(memory.pool(Use.PRODUCE_MEDIUM).takenBytes()).isEqualTo(500_000);
+
+        held.exchanges.element().frame().release();
+    }
+
+    @Test
+    void aRequestOfAnotherKindWaitsForTheResponseBeforeItAndHoldsNoMemory() throws IOException {
+        try (var client = new Client(server.port())) {
+            client.send(produce(1));
+            client.send(heartbeat(2));
+            client.sendPart(20_000, produce(3), 1_000);
+            client.sendRest();
+            await().until(() -> held.exchanges.size() == 1);
+            assertThat(client.receiveWithin(200)).isNull();
+            assertThat(held.exchanges).hasSize(1);
+            assertThat(memory.pool(Use.PRODUCE_SMALL).takenBytes()).isZero();
+
+            held.answerAll();
+            await().until(() -> held.exchanges.size() == 1);
+        }
+    }
+
+    @Test
+    void writesWithoutAcknowledgementThatPrecedeADisconnectAreAllHandled() throws IOException {
+        assumeTrue(Epoll.isAvailable(), "only epoll reports a disconnect before its input is read");
+        try (var client = new Client(server.port())) {
+            // Three times the requests that a connection may have in flight.
+            for (int i = 0; i < 100; i++) {
+                ByteBuffer request = produce(i);
+                client.send(request.putShort(request.limit() - 10, (short) 0));
+            }
+        }
+        await().until(() -> held.exchanges.size() == 100);
     }
 
     @Test

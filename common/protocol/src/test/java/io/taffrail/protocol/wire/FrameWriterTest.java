@@ -42,7 +42,12 @@ class FrameWriterTest {
             topic.partitions().add(partition(2, new RegionRecords(channel, 250_000, 50_000)));
             List<Object> parts =
                     FrameWriter.response(
-                            UnpooledByteBufAllocator.DEFAULT, FETCH, (short) 12, 77, response);
+                            UnpooledByteBufAllocator.DEFAULT,
+                            FETCH,
+                            (short) 12,
+                            77,
+                            response,
+                            true);
             assertThat(parts).filteredOn(part -> part instanceof FileRegion).hasSize(2);
             ByteBuffer frame = join(parts, content);
 

@@ -38,6 +38,7 @@ import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.search.Searches;
 import io.taffrail.gateway.ws.SocketUpgrades;
+import io.taffrail.kernel.memory.NodeMemory;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -118,7 +119,7 @@ class DashboardViewsConfiguration {
 
     @Bean
     Statements statements(ClusterMetadata metadata, PartitionReader reader, DoorSchemas schemas) {
-        var shares = new MemoryShares(Runtime.getRuntime().maxMemory());
+        var shares = new MemoryShares(NodeMemory.OF_PROCESS.heapBytes());
         var memory =
                 new MemoryBudget(
                         shares.scannedBytes(), SCANS_SMALL_BYTES, Statements.RUNNING_MAX, 0);

@@ -22,6 +22,7 @@ import io.taffrail.gateway.link.Transactions;
 import io.taffrail.gateway.link.api.LinkedCluster;
 import io.taffrail.gateway.link.api.WirePartitions;
 import io.taffrail.kernel.config.NodeAccess;
+import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.OwnProcess;
 import io.taffrail.kernel.runtime.ThreadLoop;
@@ -219,7 +220,8 @@ public class GatewayConfiguration {
                 cluster.admin()::newProducerId,
                 clock,
                 new ThreadLoop(thread, MAILBOX_LIMIT, clock, GatewayConfiguration::halt),
-                new SecureRandom());
+                new SecureRandom(),
+                NodeMemory.OF_PROCESS.pool(NodeMemory.Use.COORDINATOR_STATE));
     }
 
     @Bean

@@ -13,6 +13,7 @@ import io.taffrail.gateway.stream.SharedFetches;
 import io.taffrail.gateway.stream.Subscriptions;
 import io.taffrail.gateway.ws.CloseReason;
 import io.taffrail.gateway.ws.OpenSockets;
+import io.taffrail.metrics.MemoryMeters;
 import java.util.Locale;
 
 /** Metrics of a gateway: how many of each kind are open, the maximum, and how many were refused. */
@@ -27,6 +28,9 @@ final class GatewayMeters {
             PullConsumers pulls,
             BatchingProducer producer) {
         RequestMemoryMeters.register(requestMemory, meters);
+        MemoryMeters.register(meters, "http_bodies", requestMemory.held());
+        MemoryMeters.register(meters, "http_writes", requestMemory.sending());
+        MemoryMeters.register(meters, "http_reads", requestMemory.reading());
         Gauge.builder("taffrail.websocket.sessions", sockets, OpenSockets::count)
                 .description("Open WebSockets")
                 .register(meters);

@@ -16,6 +16,7 @@ import io.taffrail.gateway.produce.ProducerLimits;
 import io.taffrail.gateway.rest.ConnectionBound;
 import io.taffrail.gateway.stream.FeedLimits;
 import io.taffrail.gateway.ws.SocketLimits;
+import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.protocol.server.FurtherListener;
 import java.io.IOException;
@@ -313,21 +314,21 @@ public record GatewayProperties(
      * @param isTransition whether clients still get in without signing in
      */
     GatewayConfig config(String httpHost, boolean isTransition) {
-        var memory = new MemoryShares(Runtime.getRuntime().maxMemory());
+        var memory = new MemoryShares(NodeMemory.OF_PROCESS.heapBytes());
         var files = FileShares.ofProcess();
         return new GatewayConfig(
                 nodeId,
                 brokerProperties,
                 bytes(bodyBytesMax),
                 requestBytesMax == null
-                        ? Runtime.getRuntime().maxMemory() / REQUESTS_PART_OF_HEAP
+                        ? NodeMemory.OF_PROCESS.heapBytes() / REQUESTS_PART_OF_HEAP
                         : requestBytesMax.toBytes(),
                 millis(topicCreationTimeout),
                 new ProducerLimits(
                         produceBufferBytes == null
                                 ? Math.min(
                                         PRODUCE_BUFFER_BYTES,
-                                        Runtime.getRuntime().maxMemory() / PRODUCE_PART_OF_HEAP)
+                                        NodeMemory.OF_PROCESS.heapBytes() / PRODUCE_PART_OF_HEAP)
                                 : produceBufferBytes.toBytes(),
                         millis(requestTimeout),
                         millis(deliveryTimeout)),

@@ -6,6 +6,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
@@ -63,6 +64,7 @@ final class Shard<Q extends ShardRequest<?>, E> {
     private final ShardTurn<E> turn;
     private final BugPauses pauses = new BugPauses();
     private final ShardRefusals refusals;
+    private final ShardMemory memory;
 
     private Phase phase = Phase.REFUSES_REQUESTS;
     private Replay replay = Replay.INCOMPLETE;
@@ -91,6 +93,7 @@ final class Shard<Q extends ShardRequest<?>, E> {
         this.timers = new ShardTimers(loop, this::expire);
         this.turn =
                 new ShardTurn<>(this.ports, partition, codec, batchBytesMax, timers, open, outbox);
+        this.memory = new ShardMemory(ports.memory());
         this.refusals = new ShardRefusals(ports.nodeId(), partition);
     }
 
@@ -117,6 +120,7 @@ final class Shard<Q extends ShardRequest<?>, E> {
         phase = Phase.GONE;
         stop();
         timers.cancelAll();
+        memory.clear();
         open.refuseAll(refusals.moved());
         held.release();
     }
@@ -130,6 +134,10 @@ final class Shard<Q extends ShardRequest<?>, E> {
                 () -> {
                     if (period == null || period.mayBeOvertaken(call.sentAfterNs())) {
                         call.reply().complete(Answer.refused(refusals.late()));
+                        return;
+                    }
+                    if (!memory.admits(machine.growth(call.request()), ports.clock().nowMs())) {
+                        call.reply().complete(Answer.refused(refusals.noMemory()));
                         return;
                     }
                     open.add(call.reply());
@@ -223,7 +231,8 @@ final class Shard<Q extends ShardRequest<?>, E> {
 
     private void checkEnd() {
         stop();
-        var checking = new ShardLoad<>(ports, partition, codec, _ -> {}, this::onEndChecked);
+        var checking =
+                new ShardLoad<>(ports, partition, codec, memory, _ -> {}, this::onEndChecked);
         load = checking;
         checking.findEnd();
     }
@@ -245,7 +254,9 @@ final class Shard<Q extends ShardRequest<?>, E> {
         overdue.clear();
         replay = Replay.INCOMPLETE;
         machine = newMachine.get();
-        var loading = new ShardLoad<>(ports, partition, codec, machine::replay, this::onLoaded);
+        memory.clear();
+        var loading =
+                new ShardLoad<>(ports, partition, codec, memory, machine::replay, this::onLoaded);
         load = loading;
         loading.start();
     }
@@ -350,6 +361,11 @@ final class Shard<Q extends ShardRequest<?>, E> {
                     @Override
                     public void onBroken(Rejected why) {
                         reloadBecause(why);
+                    }
+
+                    @Override
+                    public void onEntry(ByteBuffer key, @Nullable ByteBuffer value) {
+                        memory.count(key, value);
                     }
                 };
         return new ShardWrites<>(

@@ -22,6 +22,7 @@ final class ShardLoad<E> implements LogFollower.Listener {
     private final LogFollower log;
     private final TopicPartition partition;
     private final EntryCodec<E> codec;
+    private final ShardMemory memory;
     private final Consumer<E> onEntry;
     private final LongConsumer onEnd;
 
@@ -33,8 +34,10 @@ final class ShardLoad<E> implements LogFollower.Listener {
             ShardPorts ports,
             TopicPartition partition,
             EntryCodec<E> codec,
+            ShardMemory memory,
             Consumer<E> onEntry,
             LongConsumer onEnd) {
+        this.memory = memory;
         this.log = new LogFollower(ports.reader(), ports.loop(), partition);
         this.partition = partition;
         this.codec = codec;
@@ -81,7 +84,9 @@ final class ShardLoad<E> implements LogFollower.Listener {
 
     private @Nullable E read(ByteBuffer key, BatchReader record) {
         try {
-            return codec.read(key, record.value());
+            ByteBuffer value = record.value();
+            memory.count(key, value);
+            return codec.read(key, value);
         } catch (RuntimeException unreadable) {
             LOG.warn(
                     "skipping the unreadable record at offset {} of {}",

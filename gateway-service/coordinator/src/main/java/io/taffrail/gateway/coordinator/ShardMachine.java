@@ -1,6 +1,7 @@
 package io.taffrail.gateway.coordinator;
 
 import io.taffrail.kernel.metadata.MetadataImage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one shard, and the rules that change it. It knows no thread, clock, log or network:
@@ -16,6 +17,11 @@ public interface ShardMachine<Q extends ShardRequest<?>, E> {
 
     /** Decides on a request. It is answered in this turn or a later one, through its reply. */
     void handle(Call<? extends Q> call, Turn<E> turn);
+
+    /** What the request would add to the state, or null. It is rejected when memory is short. */
+    default @Nullable Growth growth(Q request) {
+        return null;
+    }
 
     /** A timer of {@link Turn#schedule} has run out. */
     void expire(Object timer, Turn<E> turn);

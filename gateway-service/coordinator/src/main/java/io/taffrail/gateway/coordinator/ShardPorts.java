@@ -4,6 +4,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.PartitionWriter;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
@@ -20,6 +21,7 @@ import java.util.random.RandomGenerator;
  * @param nodeEpoch under which the controllers know this run of it; negative before they do
  * @param producerIds a new identity for each call
  * @param loop owns the shards
+ * @param memory for the state of all shards
  */
 public record ShardPorts(
         int nodeId,
@@ -30,7 +32,32 @@ public record ShardPorts(
         Supplier<CompletableFuture<Answer<ProducerIdentity>>> producerIds,
         Clock clock,
         Loop loop,
-        RandomGenerator random) {
+        RandomGenerator random,
+        SharedPool memory) {
+
+    /** Without a memory limit. */
+    public ShardPorts(
+            int nodeId,
+            LongSupplier nodeEpoch,
+            Supplier<MetadataImage> image,
+            PartitionWriter writer,
+            PartitionReader reader,
+            Supplier<CompletableFuture<Answer<ProducerIdentity>>> producerIds,
+            Clock clock,
+            Loop loop,
+            RandomGenerator random) {
+        this(
+                nodeId,
+                nodeEpoch,
+                image,
+                writer,
+                reader,
+                producerIds,
+                clock,
+                loop,
+                random,
+                SharedPool.unlimited());
+    }
 
     /** As UUIDs of version 4 are, from the chance that was given. */
     UUID newId() {
@@ -40,6 +67,15 @@ public record ShardPorts(
 
     ShardPorts with(Loop other) {
         return new ShardPorts(
-                nodeId, nodeEpoch, image, writer, reader, producerIds, clock, other, random);
+                nodeId,
+                nodeEpoch,
+                image,
+                writer,
+                reader,
+                producerIds,
+                clock,
+                other,
+                random,
+                memory);
     }
 }

@@ -42,6 +42,13 @@ record ShardRefusals(int nodeId, TopicPartition partition) {
                 waiting + " requests are already queued for " + partition + ": retry later");
     }
 
+    Rejected noMemory() {
+        return new Rejected(
+                Rejection.COORDINATOR_NOT_AVAILABLE,
+                "gateway %d has no memory for more groups, offsets or transactional ids (pool coordinator_state): delete unused groups, add gateways, or increase TAFFRAIL_HEAP"
+                        .formatted(nodeId));
+    }
+
     Rejected begunAnew() {
         return new Rejected(Rejection.COORDINATOR_NOT_AVAILABLE, partition + " is being reloaded");
     }

@@ -58,6 +58,9 @@ final class ShardWrites<E> {
 
         /** Nothing can be written any more under this epoch; what is not replicated yet is void. */
         void onBroken(Rejected why);
+
+        /** An entry is about to be written. */
+        void onEntry(ByteBuffer key, @Nullable ByteBuffer value);
     }
 
     private record Sealed(ByteBuffer batch, int recordCount, List<Runnable> answers) {}
@@ -107,6 +110,7 @@ final class ShardWrites<E> {
     void write(E entry) {
         ByteBuffer key = codec.key(entry);
         ByteBuffer value = codec.value(entry);
+        owner.onEntry(key, value);
         long nowMs = ports.clock().nowMs();
         if (!writer.append(nowMs, key, value, List.of())) {
             seal();

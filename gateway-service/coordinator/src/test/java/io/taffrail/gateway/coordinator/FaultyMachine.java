@@ -38,6 +38,11 @@ final class FaultyMachine<Q extends ShardRequest<?>, E> implements ShardMachine<
     }
 
     @Override
+    public Growth growth(Q request) {
+        return machine.growth(request);
+    }
+
+    @Override
     public void expire(Object timer, Turn<E> turn) {
         machine.expire(timer, turn);
     }

@@ -16,6 +16,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
@@ -44,12 +45,17 @@ abstract class ShardsInMemory {
     static final int ONE = 1000;
     static final int OTHER = 1001;
 
+    final SharedPool memory = new SharedPool(memoryBytes());
     final MemoryCluster cluster = new MemoryCluster();
     final List<ThreadLoop> loops = new ArrayList<>();
     final List<Throwable> broken = new CopyOnWriteArrayList<>();
     final AtomicReference<FaultyMachine.Step> fault = new AtomicReference<>();
     ShardRuntime<GroupRequest<?>, GroupEntry> one;
     ShardRuntime<GroupRequest<?>, GroupEntry> other;
+
+    long memoryBytes() {
+        return 1 << 30;
+    }
 
     @BeforeEach
     void start() {
@@ -83,7 +89,8 @@ abstract class ShardsInMemory {
                                 cluster::newProducerId,
                                 Clock.system(),
                                 loop,
-                                new Random(id)),
+                                new Random(id),
+                                memory),
                         TOPIC,
                         () ->
                                 new FaultyMachine<>(

@@ -1,8 +1,10 @@
 package io.taffrail.gateway.memory;
 
 import io.taffrail.gateway.link.Answer;
-import io.taffrail.gateway.memory.MemoryPool.Verdict;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.memory.MemoryPool;
+import io.taffrail.kernel.memory.MemoryPool.Verdict;
+import io.taffrail.kernel.memory.PoolUsage;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * own, so that they never wait for large ones. The caller's thread waits, and should be a virtual
  * one; the lock guards both shares.
  */
-public final class MemoryBudget {
+public final class MemoryBudget implements PoolUsage {
 
     /** An eighth is for small requests. */
     private static final int SMALL_PART = 8;
@@ -182,15 +184,18 @@ public final class MemoryBudget {
                         + ": retry in a second, or increase taffrail.gateway.request-bytes-max");
     }
 
+    @Override
     public long bytesMax() {
         return small.bytesMax() + large.bytesMax();
     }
 
+    @Override
     public long takenBytes() {
         return of(small, MemoryPool::takenBytes) + of(large, MemoryPool::takenBytes);
     }
 
     /** How many requests wait for memory now. */
+    @Override
     public long waitingCount() {
         return of(small, MemoryPool::waitingCount) + of(large, MemoryPool::waitingCount);
     }

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.memory;
 
+import io.taffrail.kernel.memory.MemoryPool;
 import java.util.concurrent.CountDownLatch;
 
 /** Memory that a request has taken, until it is closed. Belongs to the request's thread. */

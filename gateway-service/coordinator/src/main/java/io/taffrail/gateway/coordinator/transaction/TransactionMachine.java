@@ -1,6 +1,7 @@
 package io.taffrail.gateway.coordinator.transaction;
 
 import io.taffrail.gateway.coordinator.Call;
+import io.taffrail.gateway.coordinator.Growth;
 import io.taffrail.gateway.coordinator.Reply;
 import io.taffrail.gateway.coordinator.ShardMachine;
 import io.taffrail.gateway.coordinator.Turn;
@@ -69,6 +70,13 @@ public final class TransactionMachine
             case Describe describe -> describe(describe, known, call.replyTo(describe), turn);
             case ListAll all -> turn.grant(call.replyTo(all), List.copyOf(transactions.values()));
         }
+    }
+
+    @Override
+    public @Nullable Growth growth(TransactionRequest<?> request) {
+        boolean isNew =
+                request instanceof Begin && !transactions.containsKey(request.transactionalId());
+        return isNew ? Growth.ENTRY : null;
     }
 
     private static void refuse(

@@ -1,6 +1,7 @@
 package io.taffrail.gateway.coordinator.group.machine;
 
 import io.taffrail.gateway.coordinator.Call;
+import io.taffrail.gateway.coordinator.Growth;
 import io.taffrail.gateway.coordinator.ShardMachine;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest;
@@ -25,10 +26,12 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetTimer;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The groups of one shard: passes each request, timer and entry to the protocol that it is for. */
 public final class GroupMachine implements ShardMachine<GroupRequest<?>, GroupEntry> {
 
+    private final Groups groups = new Groups();
     private final GroupDirectory directory;
     private final ClassicProtocol classic;
     private final ConsumerProtocol consumer;
@@ -36,7 +39,6 @@ public final class GroupMachine implements ShardMachine<GroupRequest<?>, GroupEn
     private final OffsetExpiry expiry;
 
     public GroupMachine(Supplier<GroupSettings> settings) {
-        var groups = new Groups();
         classic = new ClassicProtocol(groups, settings);
         consumer =
                 new ConsumerProtocol(
@@ -62,6 +64,11 @@ public final class GroupMachine implements ShardMachine<GroupRequest<?>, GroupEn
             case GroupRequest<?> other ->
                     throw new IllegalArgumentException("no protocol handles " + other);
         }
+    }
+
+    @Override
+    public @Nullable Growth growth(GroupRequest<?> request) {
+        return GroupGrowth.of(request, groups.find(request.groupId()));
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.taffrail.gateway.memory;
+package io.taffrail.kernel.memory;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param <W> a waiting request
  */
-final class MemoryPool<W> {
+public final class MemoryPool<W> {
 
     private final long bytesMax;
     private final int waitingMax;
@@ -21,24 +21,24 @@ final class MemoryPool<W> {
     private record Wish<W>(W who, long bytes) {}
 
     /** The answer to a request for memory. */
-    enum Verdict {
+    public enum Verdict {
         TAKEN,
         WAITS,
         REFUSED
     }
 
-    MemoryPool(long bytesMax, int waitingMax) {
+    public MemoryPool(long bytesMax, int waitingMax) {
         this.bytesMax = bytesMax;
         this.waitingMax = waitingMax;
     }
 
     /** New work is refused when too many wait already. */
-    Verdict ask(W who, long bytes) {
+    public Verdict ask(W who, long bytes) {
         return waiting.size() >= waitingMax ? Verdict.REFUSED : askToGoOn(who, bytes);
     }
 
     /** Requests that have begun are never refused, however many wait. */
-    Verdict askToGoOn(W who, long bytes) {
+    public Verdict askToGoOn(W who, long bytes) {
         if (takeAtOnce(bytes)) {
             return Verdict.TAKEN;
         }
@@ -49,21 +49,21 @@ final class MemoryPool<W> {
     /**
      * @return whether there was enough memory, and no other request waited
      */
-    boolean takeAtOnce(long bytes) {
+    public boolean takeAtOnce(long bytes) {
         boolean isTaken = waiting.isEmpty() && hasRoom(bytes);
         takenBytes += isTaken ? bytes : 0;
         return isTaken;
     }
 
     /** Takes memory that is already in use, even above the bound: later requests wait. */
-    void takeAnyway(long bytes) {
+    public void takeAnyway(long bytes) {
         takenBytes += bytes;
     }
 
     /**
      * @return the waiting requests that get memory now, in their order
      */
-    List<W> giveBack(long bytes) {
+    public List<W> giveBack(long bytes) {
         takenBytes -= bytes;
         return serve();
     }
@@ -73,7 +73,7 @@ final class MemoryPool<W> {
      *
      * @return the requests behind it that get memory now
      */
-    List<W> leave(W who) {
+    public List<W> leave(W who) {
         waiting.removeIf(wish -> wish.who().equals(who));
         return serve();
     }
@@ -93,15 +93,15 @@ final class MemoryPool<W> {
         return takenBytes == 0 || takenBytes + bytes <= bytesMax;
     }
 
-    long bytesMax() {
+    public long bytesMax() {
         return bytesMax;
     }
 
-    long takenBytes() {
+    public long takenBytes() {
         return takenBytes;
     }
 
-    int waitingCount() {
+    public int waitingCount() {
         return waiting.size();
     }
 }

@@ -1,8 +1,8 @@
-package io.taffrail.gateway.memory;
+package io.taffrail.kernel.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.memory.MemoryPool.Verdict;
+import io.taffrail.kernel.memory.MemoryPool.Verdict;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

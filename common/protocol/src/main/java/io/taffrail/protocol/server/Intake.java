@@ -1,0 +1,257 @@
+package io.taffrail.protocol.server;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.taffrail.kernel.memory.NodeMemory;
+import io.taffrail.kernel.memory.NodeMemory.Use;
+import io.taffrail.kernel.memory.SharedPool;
+import io.taffrail.protocol.server.RequestParser.Parsed;
+import io.taffrail.protocol.server.Reservations.Lease;
+import io.taffrail.protocol.wire.FrameReader;
+import io.taffrail.protocol.wire.MalformedFrame;
+import java.util.Objects;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reserves the memory of a connection's next request: its frame before that is read, and its heap
+ * before it is handled. A request is admitted only when it can run, and is then read to its end, so
+ * a throttled or blocked connection holds nothing but the input of its last read. Owned by the
+ * event loop.
+ */
+final class Intake implements FrameReader.Gate {
+
+    /** The size of reads while stopped connections hold all socket buffers. */
+    private static final int SHORT_READ_BYTES = 2 * 1024;
+
+    /** One request may use this fraction of the heap, and then runs alone. */
+    private static final int REQUEST_HEAP_DIVISOR = 4;
+
+    private final Connection connection;
+    private final Channel channel;
+    private final RequestParser parser;
+    private final NodeMemory memory;
+    private final Reservations frames;
+    private final Reservations heap;
+    private final Runnable onResponseRoom = this::onResponseRoom;
+
+    /** Of the frame that is arriving, or that waits to be handled. */
+    private @Nullable Lease frameLease;
+
+    private @Nullable ByteBuf held;
+    private boolean awaitsResponseRoom;
+    private boolean isStopped;
+    private int bufferedBytes;
+
+    /** The memory of a request, until its response is written. */
+    record Leases(Lease frame, Lease heap) {
+
+        void release() {
+            heap.release();
+            // A pooled lease ends with the frame.
+            if (frame.isOwn()) {
+                frame.release();
+            }
+        }
+    }
+
+    Intake(Connection connection, Channel channel, RequestParser parser, NodeMemory memory) {
+        this.connection = connection;
+        this.channel = channel;
+        this.parser = parser;
+        this.memory = memory;
+        this.frames = new Reservations(channel.eventLoop(), this::resume);
+        this.heap = new Reservations(channel.eventLoop(), this::resume);
+        channel.config().setRecvByteBufAllocator(new CappedReads(this::readBytesMax));
+    }
+
+    private int readBytesMax() {
+        return memory.pool(Use.SOCKET_BUFFERS).isExhausted()
+                ? Math.max(SHORT_READ_BYTES, connection.frames().missingBytes())
+                : Integer.MAX_VALUE;
+    }
+
+    @Override
+    public boolean admits(int frameBytes, short apiKey) {
+        if (!channel.isActive()) {
+            dropHeld();
+        }
+        boolean isTurn = frames.isPending() || !channel.isActive() || connection.isReadyFor(apiKey);
+        if (held != null || !isTurn) {
+            return false;
+        }
+        frameLease = frames.take(framePool(frameBytes, apiKey), frameBytes);
+        return frameLease != null;
+    }
+
+    private SharedPool framePool(int frameBytes, short apiKey) {
+        boolean hasRecords = RequestParser.hasRecords(apiKey);
+        if (connection.isInternal()) {
+            return memory.pool(hasRecords ? Use.INTERNAL_WRITES : Use.INTERNAL_REQUESTS);
+        }
+        return hasRecords ? memory.producePool(frameBytes) : memory.pool(Use.OTHER_REQUESTS);
+    }
+
+    @Override
+    public void onIdle(boolean isNowStopped, int nowBufferedBytes) {
+        if (isStopped != isNowStopped) {
+            isStopped = isNowStopped;
+            channel.config().setAutoRead(!isStopped);
+        }
+        memory.pool(Use.SOCKET_BUFFERS).add(nowBufferedBytes - bufferedBytes);
+        bufferedBytes = nowBufferedBytes;
+        if (arriving() != null) {
+            connection.watchMemory();
+        }
+    }
+
+    /** The pool memory of a frame whose rest has not arrived, if there is one. */
+    @Nullable Lease arriving() {
+        return held == null && frameLease != null && frameLease.isPooled() ? frameLease : null;
+    }
+
+    /** The admitted frame is not a request, and was used or dropped. */
+    void skip() {
+        if (frameLease != null) {
+            frameLease.release();
+            frameLease = null;
+        }
+    }
+
+    /** The admitted frame is complete. */
+    void accept(ByteBuf frame) {
+        held = frame;
+        dispatch(frame);
+    }
+
+    /** Something that stopped this connection may have changed. */
+    void resume() {
+        ByteBuf frame = held;
+        if (frame != null && !awaitsResponseRoom && !heap.isWaiting()) {
+            dispatch(frame);
+        }
+        if (isStopped) {
+            connection.frames().resume();
+        }
+    }
+
+    /** The decoded request is dropped if it has to wait, and is decoded again afterwards. */
+    private void dispatch(ByteBuf frame) {
+        boolean isInternal = connection.isInternal();
+        Parsed parsed;
+        try {
+            parsed =
+                    parser.parse(
+                            frame,
+                            isInternal
+                                    ? Long.MAX_VALUE
+                                    : memory.heapBytes() / REQUEST_HEAP_DIVISOR);
+        } catch (MalformedFrame malformed) {
+            dropHeld();
+            connection.refuse(malformed.getMessage());
+            return;
+        }
+        // A producer with acks=0 may disconnect right after sending. Any other client retries.
+        boolean isWanted =
+                channel.isActive()
+                        || parsed.request() instanceof ProduceRequestData produce
+                                && produce.acks() == 0;
+        if (!isWanted || connection.isEnding()) {
+            dropHeld();
+            return;
+        }
+        if (!isInternal && mayHaveLargeResponse(parsed) && !hasResponseRoom()) {
+            return;
+        }
+        SharedPool pool = memory.pool(isInternal ? Use.INTERNAL_DECODED : Use.DECODED_REQUESTS);
+        Lease heapLease = heap.take(pool, parsed.heapBytes());
+        if (heapLease != null) {
+            Lease lease = Objects.requireNonNull(frameLease);
+            held = null;
+            frameLease = null;
+            run(parsed, frame, new Leases(lease, heapLease));
+        }
+    }
+
+    private void run(Parsed parsed, ByteBuf frame, Leases leases) {
+        short key = parsed.api().key();
+        if (key == ApiKeys.JOIN_GROUP.id || key == ApiKeys.SYNC_GROUP.id) {
+            // These wait for the requests of other members. The coordinator counts their memory.
+            leases.frame().release();
+            leases.heap().release();
+        }
+        boolean isPooled = leases.frame().isPooled();
+        connection.handle(
+                parsed, isPooled ? new LeasedFrame(frame, leases.frame()) : frame, leases);
+    }
+
+    private static boolean mayHaveLargeResponse(Parsed parsed) {
+        short key = parsed.api().key();
+        if (key == ApiKeys.FETCH.id) {
+            // The handler shortens the response of a fetch that lists few partitions.
+            return parsed.heapBytes() > Reservations.OWN_BYTES || parsed.version() < 4;
+        }
+        if (RequestParser.hasRecords(key) || !ApiKeys.hasId(key)) {
+            return !RequestParser.hasRecords(key);
+        }
+        return switch (ApiKeys.forId(key)) {
+            case API_VERSIONS,
+                    SASL_HANDSHAKE,
+                    SASL_AUTHENTICATE,
+                    HEARTBEAT,
+                    CONSUMER_GROUP_HEARTBEAT,
+                    JOIN_GROUP,
+                    SYNC_GROUP,
+                    LEAVE_GROUP,
+                    OFFSET_COMMIT,
+                    TXN_OFFSET_COMMIT,
+                    INIT_PRODUCER_ID,
+                    ADD_PARTITIONS_TO_TXN,
+                    ADD_OFFSETS_TO_TXN,
+                    END_TXN ->
+                    false;
+            default -> true;
+        };
+    }
+
+    /** A response's size is not known in advance, so requests wait while the pool is full. */
+    private boolean hasResponseRoom() {
+        SharedPool pool = memory.pool(Use.RESPONSES);
+        awaitsResponseRoom = pool.isExhausted() && !pool.reserve(0, onResponseRoom);
+        if (awaitsResponseRoom) {
+            heap.cancel();
+        }
+        return !awaitsResponseRoom;
+    }
+
+    private void onResponseRoom() {
+        connection.later(
+                () -> {
+                    awaitsResponseRoom = false;
+                    resume();
+                },
+                0);
+    }
+
+    private void dropHeld() {
+        heap.cancel();
+        if (awaitsResponseRoom) {
+            awaitsResponseRoom = false;
+            memory.pool(Use.RESPONSES).cancel(onResponseRoom);
+        }
+        if (held != null) {
+            held.release();
+            held = null;
+            skip();
+        }
+    }
+
+    /** The connection is closed. */
+    void close() {
+        dropHeld();
+        skip();
+        frames.cancel();
+        onIdle(isStopped, 0);
+    }
+}

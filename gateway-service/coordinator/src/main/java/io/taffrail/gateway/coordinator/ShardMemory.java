@@ -1,0 +1,79 @@
+package io.taffrail.gateway.coordinator;
+
+import io.taffrail.kernel.memory.SharedPool;
+import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Estimates the heap of a shard's state from its log: the state is the newest entry of each key.
+ * Owned by the shard's loop.
+ */
+final class ShardMemory {
+
+    /** The objects of an entry, including the one that is kept here. */
+    private static final int ENTRY_BYTES = 200;
+
+    /** This fraction of the pool is kept for the members of existing groups. */
+    private static final int MEMBERS_DIVISOR = 8;
+
+    private static final long FNV_OFFSET = 0xcbf29ce484222325L;
+    private static final long FNV_PRIME = 0x100000001b3L;
+
+    private record Unwritten(long untilMs, long bytes) {}
+
+    private final SharedPool pool;
+    private final PriorityQueue<Unwritten> unwritten =
+            new PriorityQueue<>(Comparator.comparingLong(Unwritten::untilMs));
+    private Map<Long, Integer> bytesByKey = new HashMap<>();
+    private long takenBytes;
+
+    ShardMemory(SharedPool pool) {
+        this.pool = pool;
+    }
+
+    /** An entry was read from the log or written to it; a null value deletes its key. */
+    void count(ByteBuffer key, @Nullable ByteBuffer value) {
+        long hash = FNV_OFFSET;
+        for (int i = key.position(); i < key.limit(); i++) {
+            hash = (hash ^ Byte.toUnsignedInt(key.get(i))) * FNV_PRIME;
+        }
+        int bytes = value == null ? 0 : ENTRY_BYTES + (key.remaining() + value.remaining()) * 3 / 2;
+        Integer before = value == null ? bytesByKey.remove(hash) : bytesByKey.put(hash, bytes);
+        add(bytes - (before == null ? 0 : before));
+    }
+
+    /** Whether there is memory for a request; null is one that adds nothing. */
+    boolean admits(@Nullable Growth growth, long nowMs) {
+        while (!unwritten.isEmpty() && unwritten.element().untilMs() <= nowMs) {
+            add(-unwritten.remove().bytes());
+        }
+        if (growth == null) {
+            return true;
+        }
+        long keptBytes = growth.isMember() ? 0 : pool.bytesMax() / MEMBERS_DIVISOR;
+        if (pool.freeBytes() - growth.unwrittenBytes() <= keptBytes) {
+            return false;
+        }
+        if (growth.unwrittenBytes() > 0) {
+            unwritten.add(new Unwritten(nowMs + growth.unwrittenMs(), growth.unwrittenBytes()));
+            add(growth.unwrittenBytes());
+        }
+        return true;
+    }
+
+    /** The state was dropped. */
+    void clear() {
+        bytesByKey = new HashMap<>();
+        unwritten.clear();
+        add(-takenBytes);
+    }
+
+    private void add(long bytes) {
+        takenBytes += bytes;
+        pool.add(bytes);
+    }
+}
