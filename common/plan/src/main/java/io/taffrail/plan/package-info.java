@@ -7,4 +7,3 @@
 package io.taffrail.plan;
 
 import org.jspecify.annotations.NullMarked;
-

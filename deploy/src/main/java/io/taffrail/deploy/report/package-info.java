@@ -3,4 +3,3 @@
 package io.taffrail.deploy.report;
 
 import org.jspecify.annotations.NullMarked;
-

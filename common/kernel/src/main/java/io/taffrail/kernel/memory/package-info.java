@@ -3,4 +3,3 @@
 package io.taffrail.kernel.memory;
 
 import org.jspecify.annotations.NullMarked;
-
