@@ -11,6 +11,7 @@
 
   <dependencies>
     <dependency><groupId>io.taffrail</groupId><artifactId>protocol</artifactId></dependency>
+    <dependency><groupId>io.taffrail</groupId><artifactId>plan</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
