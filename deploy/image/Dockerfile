@@ -55,7 +55,7 @@ EXPOSE 8080 9092
 CMD ["broker"]
 
 FROM base AS gateway
-ENV TAFFRAIL_BROKERS=localhost:9094
+ENV TAFFRAIL_BROKERS=localhost:9094 TAFFRAIL_HTTP=http://localhost:8080
 EXPOSE 8080 9094
 CMD ["gateway"]
 

@@ -2,7 +2,11 @@ package io.taffrail.cli;
 
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Permissions;
+import io.taffrail.cli.command.Planned;
+import io.taffrail.plan.Plan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -83,8 +87,7 @@ final class AclCommand {
                                 + " 10.0.0.0/8 (default: any host).")
         private String host = "*";
 
-        @Option(names = "--dry-run", description = "Show the affected ACLs without changing them.")
-        private boolean dryRun;
+        @Mixin private Planned planned = new Planned();
 
         @Option(
                 names = "--deny",
@@ -160,7 +163,7 @@ final class AclCommand {
                             .filter(acl -> user == null || isOf(acl, user))
                             .sorted(Comparator.comparing(AclBinding::toString))
                             .toList();
-            print(as, found);
+            print(as, found, new Planned());
         }
         return 0;
     }
@@ -180,12 +183,18 @@ final class AclCommand {
     int add(@Mixin Cluster on, @Mixin Output as, @Mixin About about)
             throws ExecutionException, InterruptedException {
         List<AclBinding> bindings = about.bindings();
-        if (!about.dryRun) {
-            try (Admin admin = on.admin()) {
-                admin.createAcls(bindings).all().get();
+        bindings.forEach(AclCommand::requireEffective);
+        try (Admin admin = on.admin()) {
+            if (about.planned.isDryRun()) {
+                Permissions.requireOnCluster(admin, AclOperation.ALTER);
+                // This fails if the cluster has no authorizer.
+                found(admin, List.of());
+            }
+            if (about.planned.confirm(Plan.of("add_acls", "acls", bindings))) {
+                Futures.forEach(bindings, admin.createAcls(bindings).values()::get, _ -> {});
             }
         }
-        print(as, bindings);
+        print(as, bindings, about.planned);
         return 0;
     }
 
@@ -198,28 +207,58 @@ final class AclCommand {
         try (Admin admin = on.admin()) {
             List<AclBindingFilter> filters =
                     about.bindings().stream().map(AclBinding::toFilter).toList();
-            Collection<AclBinding> removed =
-                    about.dryRun ? found(admin, filters) : admin.deleteAcls(filters).all().get();
+            List<AclBinding> removed = found(admin, filters);
             if (removed.isEmpty()) {
                 throw new CommandFailure(
                         "No ACL matches these arguments exactly. List the ACLs with"
                                 + " `taffrail acl list`.");
             }
-            print(as, removed);
+            if (about.planned.isDryRun()) {
+                Permissions.requireOnCluster(admin, AclOperation.ALTER);
+            }
+            boolean isApplied = about.planned.confirm(Plan.of("delete_acls", "acls", removed));
+            print(
+                    as,
+                    isApplied
+                            ? admin.deleteAcls(removed.stream().map(AclBinding::toFilter).toList())
+                                    .all()
+                                    .get()
+                            : removed,
+                    about.planned);
         }
         return 0;
+    }
+
+    /** Rejects ACLs that would match no request. They can still be removed. */
+    private static void requireEffective(AclBinding acl) {
+        String name = acl.pattern().name();
+        if (acl.pattern().patternType() == PatternType.PREFIXED && name.endsWith("*")) {
+            throw new CommandFailure(
+                    "The prefix "
+                            + name
+                            + " contains *, which is not a wildcard in a prefix. Remove the *, or use '*' without --prefix for all resources.");
+        }
+        String host = acl.entry().host();
+        if (!host.matches("\\*|([\\d.]+|\\[?[\\p{XDigit}.]*:[\\p{XDigit}:.]*]?)(/\\d{1,3})?")) {
+            throw new CommandFailure(
+                    "--host "
+                            + host
+                            + " is not an IP address. Use an address such as 10.0.0.7, a range such as 10.0.0.0/8, or * for all.");
+        }
     }
 
     private static List<AclBinding> found(Admin admin, List<AclBindingFilter> filters)
             throws ExecutionException, InterruptedException {
         return admin.describeAcls(AclBindingFilter.ANY).values().get().stream()
                 .filter(acl -> filters.stream().anyMatch(filter -> filter.matches(acl)))
+                .sorted(Comparator.comparing(AclBinding::toString))
                 .toList();
     }
 
-    private static void print(Output as, Collection<AclBinding> acls) {
+    private static void print(Output as, Collection<AclBinding> acls, Planned planned) {
         if (as.isJson()) {
-            Output.jsonLines(System.out, acls.stream().map(AclCommand::json).toList());
+            Output.jsonLines(
+                    System.out, acls.stream().map(AclCommand::json).map(planned::json).toList());
             return;
         }
         Output.table(

@@ -1,8 +1,8 @@
 package io.taffrail.cli;
 
+import io.taffrail.cli.command.Futures;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -12,12 +12,9 @@ final class Committed {
 
     private Committed() {}
 
-    static Map<TopicPartition, OffsetAndMetadata> of(Admin admin, String group)
-            throws ExecutionException, InterruptedException {
+    static Map<TopicPartition, OffsetAndMetadata> of(Admin admin, String group) {
         Map<TopicPartition, OffsetAndMetadata> known = new HashMap<>();
-        admin.listConsumerGroupOffsets(group)
-                .partitionsToOffsetAndMetadata()
-                .get()
+        Futures.get(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
                 .forEach((partition, offset) -> {
                     if (offset != null) {
                         known.put(partition, offset);

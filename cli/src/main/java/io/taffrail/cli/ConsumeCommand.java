@@ -3,25 +3,24 @@ package io.taffrail.cli;
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.gateway.GatewayClient;
 import io.taffrail.cli.schema.ClusterSchemas;
 import io.taffrail.cli.schema.ShownRecords;
-import java.io.BufferedOutputStream;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
+import io.taffrail.plan.OffsetToken;
+import io.taffrail.plan.Position;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.WakeupException;
@@ -39,11 +38,13 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class ConsumeCommand implements Callable<Integer> {
 
-    private static final Duration POLL = Duration.ofMillis(500);
+    /** A range as rpk writes it: {@code 10:20}, {@code 10:} or {@code :end}. */
+    private static final Pattern RANGE = Pattern.compile("(\\d*|start):(\\d*|end)");
+
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(4);
 
     @Mixin private Cluster cluster = new Cluster();
     @Mixin private Output output = new Output();
-    @Mixin private GatewayClient gateway = new GatewayClient();
 
     @Parameters(paramLabel = "TOPIC")
     private String topic = "";
@@ -55,7 +56,7 @@ final class ConsumeCommand implements Callable<Integer> {
 
     @Option(
             names = {"-o", "--offset"},
-            paramLabel = "start|end|N|+N|-N|@TIME",
+            paramLabel = "start|end|N|+N|-N|@TIME|10m|TOKEN",
             description = "The start position (default: end, or start with --search or --to).")
     private @Nullable String offset;
 
@@ -123,10 +124,12 @@ final class ConsumeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (!isAsStored) {
-            shown = new ShownRecords(new ClusterSchemas(gateway, cluster::id));
+            shown = new ShownRecords(new ClusterSchemas(cluster));
         }
         var format = new RecordFormat(pattern);
-        StartOffset start = StartOffset.parse(offset());
+        translateOffset();
+        StartOffset start = StartOffset.parse(offset(), cluster);
+        requireOfTopic(start);
         if (group != null && (to != null || !searched.isEmpty())) {
             throw new CommandFailure("--group cannot be combined with --search or --to.");
         }
@@ -136,24 +139,40 @@ final class ConsumeCommand implements Callable<Integer> {
         }
         KafkaConsumer<byte[], byte[]> consumer = consumer();
         // The consumer is closed first, which is when it leaves its group.
-        try (var _ = new Interruption(consumer::wakeup);
-                consumer;
-                var out =
-                        new PrintStream(
-                                new BufferedOutputStream(
-                                        new FileOutputStream(FileDescriptor.out), 1 << 16),
-                                false,
-                                StandardCharsets.UTF_8)) {
-            Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
+        try (var _ = new Interruption(consumer::wakeup)) {
             try {
-                read(consumer, start, format, out, next);
+                read(consumer, start, format);
             } catch (WakeupException interrupted) {
-                if (group != null && !next.isEmpty()) {
-                    consumer.commitSync(next);
-                }
+                return 0;
+            } finally {
+                consumer.close(CloseOptions.timeout(CLOSE_TIMEOUT));
             }
         }
         return 0;
+    }
+
+    /** Translates the forms of kcat and rpk that are not a single position. */
+    private void translateOffset() {
+        String typed = Objects.requireNonNullElse(offset, "");
+        Matcher range = RANGE.matcher(typed);
+        if (typed.equals("stored") && group != null) {
+            offset = null;
+        } else if (typed.startsWith("e@") && to == null) {
+            offset = null;
+            to = typed.substring(1);
+        } else if (range.matches() && to == null) {
+            offset = range.group(1).isEmpty() ? "start" : range.group(1);
+            to = range.group(2).isEmpty() ? null : range.group(2);
+        }
+    }
+
+    private void requireOfTopic(StartOffset given) {
+        if (given.position() instanceof OffsetToken token
+                && token.offsets().keySet().stream()
+                        .noneMatch(each -> each.topic().equals(topic))) {
+            throw new CommandFailure(
+                    "The position " + token + " has no offset in topic " + topic + ".");
+        }
     }
 
     private String offset() {
@@ -173,10 +192,10 @@ final class ConsumeCommand implements Callable<Integer> {
         try (KafkaConsumer<byte[], byte[]> consumer = consumer()) {
             Set<TopicPartition> partitions = partitions(consumer);
             consumer.assign(partitions);
-            ends = endOffset().find(consumer, partitions);
+            ends = endOffset().findEnds(consumer, partitions);
             starts = start.find(consumer, partitions);
         }
-        new RecordSearch(gateway, topic, searched, partition, isolation)
+        new RecordSearch(cluster.requireGateway(), topic, searched, partition, isolation)
                 .run(
                         starts,
                         ends,
@@ -189,52 +208,26 @@ final class ConsumeCommand implements Callable<Integer> {
     }
 
     private StartOffset endOffset() {
-        return StartOffset.parse(to == null ? "end" : to);
+        StartOffset end = StartOffset.parse(to == null ? "end" : to, cluster);
+        requireOfTopic(end);
+        return end;
     }
 
-    /**
-     * Reads until the requested records are printed.
-     *
-     * @param next what was printed and is not committed
-     * @throws WakeupException when it is interrupted
-     */
     private void read(
-            KafkaConsumer<byte[], byte[]> consumer,
-            StartOffset start,
-            RecordFormat format,
-            PrintStream out,
-            Map<TopicPartition, OffsetAndMetadata> next) {
+            KafkaConsumer<byte[], byte[]> consumer, StartOffset start, RecordFormat format) {
+        var loop =
+                new RecordLoop(
+                        cluster, consumer, group, (out, record) -> print(out, format, record));
         Set<TopicPartition> partitions = partitions(consumer);
         Map<TopicPartition, Long> ends = exitAtEnd ? consumer.endOffsets(partitions) : Map.of();
         if (group == null) {
             consumer.assign(partitions);
-            ends = to == null ? ends : endOffset().find(consumer, partitions);
+            ends = to == null ? ends : endOffset().findEnds(consumer, partitions);
             start.seek(consumer, partitions);
         } else {
-            consumer.subscribe(List.of(topic));
+            consumer.subscribe(List.of(topic), loop);
         }
-        long left = count;
-        while (left > 0 && !isAtEnd(consumer, ends)) {
-            for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
-                boolean isWanted =
-                        record.offset() < ends.getOrDefault(partitionOf(record), Long.MAX_VALUE);
-                if (isWanted && left > 0) {
-                    print(out, format, record);
-                    next.put(partitionOf(record), new OffsetAndMetadata(record.offset() + 1));
-                    left--;
-                }
-            }
-            out.flush();
-            if (out.checkError()) {
-                // The reader of the output has gone, as `head` does.
-                return;
-            }
-            if (group != null && !next.isEmpty()) {
-                // Only what was printed: the rest of a poll may not have been.
-                consumer.commitSync(next);
-                next.clear();
-            }
-        }
+        loop.run(ends, count);
     }
 
     private Properties properties() {
@@ -269,9 +262,9 @@ final class ConsumeCommand implements Callable<Integer> {
                     "--partition cannot be combined with --group, because the group"
                             + " assigns the partitions.");
         }
-        return switch (StartOffset.parse(offset()).kind()) {
-            case START -> "earliest";
-            case END -> "latest";
+        return switch (StartOffset.parse(offset(), cluster).position()) {
+            case Position.Earliest _ -> "earliest";
+            case Position.Latest _ -> "latest";
             default ->
                     throw new CommandFailure(
                             "--offset "
@@ -311,26 +304,17 @@ final class ConsumeCommand implements Callable<Integer> {
         return Set.of(only);
     }
 
-    private boolean isAtEnd(KafkaConsumer<?, ?> consumer, Map<TopicPartition, Long> ends) {
-        Set<TopicPartition> ours = consumer.assignment();
-        return !ends.isEmpty()
-                && ours.size() > 0
-                && ends.entrySet().stream()
-                        .filter(end -> ours.contains(end.getKey()))
-                        .allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
-    }
-
     private void print(
             PrintStream out, RecordFormat format, ConsumerRecord<byte[], byte[]> stored) {
         ConsumerRecord<byte[], byte[]> record = shown == null ? stored : shown.show(stored);
         if (output.isJson()) {
-            Output.json(out, RecordFormat.json(record));
+            Map<String, @Nullable Object> json = RecordFormat.json(record);
+            if (record != stored) {
+                json.put("decoded", true);
+            }
+            Output.json(out, json);
         } else {
             out.writeBytes(format.print(record));
         }
-    }
-
-    private static TopicPartition partitionOf(ConsumerRecord<?, ?> record) {
-        return new TopicPartition(record.topic(), record.partition());
     }
 }

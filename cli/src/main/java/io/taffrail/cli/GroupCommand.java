@@ -2,26 +2,35 @@ package io.taffrail.cli;
 
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Permissions;
+import io.taffrail.cli.command.Planned;
+import io.taffrail.plan.OffsetToken;
+import io.taffrail.plan.Plan;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code taffrail group list|describe|reset|delete}. */
@@ -160,9 +169,10 @@ final class GroupCommand {
     }
 
     /** An active member would continue at its own position, and commit over the new offsets. */
-    static void refuseWhileActive(Admin admin, String name)
-            throws ExecutionException, InterruptedException {
-        int members = group(admin, name).members().size();
+    static void requireInactive(Admin admin, String name, AclOperation operation) {
+        ConsumerGroupDescription group = group(admin, name);
+        Permissions.require(group.authorizedOperations(), operation, "group " + name);
+        int members = group.members().size();
         if (members > 0) {
             throw new CommandFailure(
                     "Group "
@@ -182,34 +192,53 @@ final class GroupCommand {
             @Mixin Cluster on,
             @Mixin Output as,
             @Parameters(paramLabel = "GROUP", arity = "1..*") List<String> groups,
-            @Option(
-                            names = "--dry-run",
-                            description = "Show what would be deleted without deleting it.")
-                    boolean dryRun)
+            @Mixin Planned planned)
             throws ExecutionException, InterruptedException {
+        boolean dryRun = planned.isDryRun();
         try (Admin admin = on.admin()) {
-            for (String name : groups) {
-                if (dryRun) {
-                    refuseWhileActive(admin, name);
-                } else {
-                    admin.deleteConsumerGroups(List.of(name)).all().get();
-                }
-                if (as.isJson()) {
-                    Output.json(
-                            System.out,
-                            Map.of("group", name, dryRun ? "would_delete" : "deleted", true));
-                } else {
-                    System.out.println((dryRun ? "would delete " : "deleted ") + name);
-                }
+            Set<String> names = new LinkedHashSet<>(groups);
+            List<Map<String, @Nullable Object>> targets = new ArrayList<>();
+            for (String name : names) {
+                requireInactive(admin, name, AclOperation.DELETE);
+                targets.add(
+                        Plan.target(
+                                "consumer_group_id",
+                                name,
+                                "offsets",
+                                new OffsetToken(
+                                                new AdminView(admin, true).committed(name),
+                                                Map.of())
+                                        .toString()));
+            }
+            Consumer<String> report =
+                    name -> {
+                        if (as.isJson()) {
+                            Output.json(
+                                    System.out,
+                                    planned.json(
+                                            Map.of(
+                                                    "group",
+                                                    name,
+                                                    dryRun ? "would_delete" : "deleted",
+                                                    true)));
+                        } else {
+                            System.out.println((dryRun ? "would delete " : "deleted ") + name);
+                        }
+                    };
+            if (planned.confirm(new Plan("delete_group", targets))) {
+                Futures.forEach(
+                        names, admin.deleteConsumerGroups(names).deletedGroups()::get, report);
+            } else {
+                names.forEach(report);
             }
         }
         return 0;
     }
 
-    private static ConsumerGroupDescription group(Admin admin, String name)
-            throws ExecutionException, InterruptedException {
+    private static ConsumerGroupDescription group(Admin admin, String name) {
+        var options = new DescribeConsumerGroupsOptions().includeAuthorizedOperations(true);
         return Objects.requireNonNull(
-                admin.describeConsumerGroups(List.of(name)).all().get().get(name));
+                Futures.get(admin.describeConsumerGroups(List.of(name), options).all()).get(name));
     }
 
     private static Map<TopicPartition, MemberDescription> readers(ConsumerGroupDescription group) {

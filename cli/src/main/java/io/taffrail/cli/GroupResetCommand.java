@@ -2,19 +2,24 @@ package io.taffrail.cli;
 
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Permissions;
+import io.taffrail.cli.command.Planned;
+import io.taffrail.plan.Partition;
+import io.taffrail.plan.Position;
+import io.taffrail.plan.ResetPlan;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,82 +61,83 @@ final class GroupResetCommand implements Callable<Integer> {
     @Option(names = "--execute", description = "Apply the changes.")
     private boolean execute;
 
-    @Option(
-            names = "--dry-run",
-            description = "Show the changes without applying them. This is the default.")
-    private boolean dryRun;
+    @Mixin private Planned planned = new Planned();
 
     @Override
-    public Integer call() throws ExecutionException, InterruptedException {
-        if (execute && dryRun) {
+    public Integer call() {
+        if (execute && planned.isDryRun()) {
             throw new CommandFailure("--execute and --dry-run are mutually exclusive.");
         }
-        ResetTarget target = ResetTarget.parse(to, Clock.systemUTC().millis());
+        if (!execute) {
+            planned.defaultToDryRun();
+        }
+        Position position = ResetPlan.parse(to, Clock.systemUTC().millis());
         try (Admin admin = on.admin()) {
-            GroupCommand.refuseWhileActive(admin, group);
-            target.requireCurrent(admin);
-            var reset = new GroupReset(admin);
-            Set<TopicPartition> ofTopics = new HashSet<>();
-            Set<TopicPartition> chosen = new HashSet<>();
-            choose(admin, ofTopics, chosen);
-            Map<TopicPartition, GroupReset.Move> moves =
-                    reset.moves(target, ofTopics, chosen, Committed.of(admin, group));
-            if (execute) {
-                reset.carryOut(group, moves);
+            requireResettable(admin);
+            ResetPlan plan = ResetPlan.of(new AdminView(admin, true), group, position, selection());
+            // A commit is applied per partition, so a missing permission could leave it half done.
+            MissingTopic.describe(admin, plan.topicIds().keySet())
+                    .values()
+                    .forEach(topic -> Permissions.require(topic, AclOperation.READ));
+            if (planned.confirm(plan.plan(), "--to", plan.position())) {
+                Map<TopicPartition, OffsetAndMetadata> offsets = new LinkedHashMap<>();
+                plan.moves()
+                        .forEach(move ->
+                                offsets.put(
+                                        AdminView.kafka(move.partition()),
+                                        new OffsetAndMetadata(move.after())));
+                Futures.forEach(
+                        offsets.keySet(),
+                        admin.alterConsumerGroupOffsets(group, offsets)::partitionResult,
+                        _ -> {});
             }
-            show(moves);
+            show(plan.moves());
         }
         return 0;
     }
 
-    private void choose(Admin admin, Set<TopicPartition> ofTopics, Set<TopicPartition> chosen)
-            throws ExecutionException, InterruptedException {
+    /** As in Kafka's tool, a reset can create the group. */
+    private void requireResettable(Admin admin) {
+        try {
+            GroupCommand.requireInactive(admin, group, AclOperation.READ);
+        } catch (GroupIdNotFoundException e) {
+            System.err.println("Group " + group + " does not exist. The reset creates it.");
+        }
+    }
+
+    private ResetPlan.@Nullable Selection selection() {
+        List<String> whole = new ArrayList<>();
+        List<Partition> partitions = new ArrayList<>();
         for (String each : topics) {
-            int colon = each.indexOf(':');
-            String topic = colon < 0 ? each : each.substring(0, colon);
-            Set<Integer> all = partitions(admin, topic);
-            if (colon < 0) {
-                all.forEach(partition -> ofTopics.add(new TopicPartition(topic, partition)));
+            String[] parts = each.split(":", 2);
+            if (parts.length == 1) {
+                whole.add(each);
                 continue;
             }
-            for (String number : each.substring(colon + 1).split(",", -1)) {
-                chosen.add(new TopicPartition(topic, partition(topic, number, all)));
+            for (String number : parts[1].split(",", -1)) {
+                if (!number.matches("\\d{1,9}")) {
+                    throw new CommandFailure(
+                            "Invalid --topic " + each + ". Use TOPIC or TOPIC:0,1,2.");
+                }
+                partitions.add(new Partition(parts[0], Integer.parseInt(number)));
             }
         }
+        return topics.isEmpty() ? null : new ResetPlan.Selection(whole, partitions);
     }
 
-    private static int partition(String topic, String number, Set<Integer> all) {
-        boolean isNumber = number.matches("\\d{1,9}");
-        if (!isNumber || !all.contains(Integer.parseInt(number))) {
-            throw new CommandFailure(
-                    "Topic "
-                            + topic
-                            + " has no partition "
-                            + number
-                            + ". Use a partition from 0 to "
-                            + (all.size() - 1)
-                            + ".");
-        }
-        return Integer.parseInt(number);
-    }
-
-    private static Set<Integer> partitions(Admin admin, String topic)
-            throws ExecutionException, InterruptedException {
-        TopicDescription described = MissingTopic.describe(admin, topic);
-        Set<Integer> partitions = new HashSet<>();
-        described.partitions().forEach(info -> partitions.add(info.partition()));
-        return partitions;
-    }
-
-    private void show(Map<TopicPartition, GroupReset.Move> moves) {
+    private void show(List<ResetPlan.Move> moves) {
         if (as.isJson()) {
-            var rows = new ArrayList<Map<String, @Nullable Object>>();
-            moves.forEach((partition, move) -> rows.add(json(partition, move)));
-            Output.json(System.out, Map.of("executed", execute, "offsets", rows));
+            Output.json(
+                    System.out,
+                    planned.json(
+                            Map.of(
+                                    "executed",
+                                    execute,
+                                    "offsets",
+                                    moves.stream().map(GroupResetCommand::json).toList())));
             return;
         }
-        var rows = new ArrayList<List<String>>();
-        moves.forEach((partition, move) -> rows.add(row(partition, move)));
+        List<List<String>> rows = moves.stream().map(GroupResetCommand::row).toList();
         Output.table(
                 System.out,
                 List.of("TOPIC", "PARTITION", "BEFORE", "AFTER", "START", "END", "LAG", "NOTE"),
@@ -141,10 +147,11 @@ final class GroupResetCommand implements Callable<Integer> {
         }
     }
 
-    private static List<String> row(TopicPartition partition, GroupReset.Move move) {
+    private static List<String> row(ResetPlan.Move move) {
+        Partition partition = move.partition();
         return List.of(
                 partition.topic(),
-                Integer.toString(partition.partition()),
+                Integer.toString(partition.number()),
                 move.before() == null ? "-" : move.before().toString(),
                 Long.toString(move.after()),
                 Long.toString(move.startOffset()),
@@ -153,11 +160,11 @@ final class GroupResetCommand implements Callable<Integer> {
                 move.isClamped() ? move.wanted() + " is outside the log" : "");
     }
 
-    private static Map<String, @Nullable Object> json(
-            TopicPartition partition, GroupReset.Move move) {
+    private static Map<String, @Nullable Object> json(ResetPlan.Move move) {
+        Partition partition = move.partition();
         var row = new LinkedHashMap<String, @Nullable Object>();
         row.put("topic", partition.topic());
-        row.put("partition", partition.partition());
+        row.put("partition", partition.number());
         row.put("before", move.before());
         row.put("after", move.after());
         row.put("log_start_offset", move.startOffset());

@@ -71,7 +71,9 @@ record LastRecords(
             Set<TopicPartition> partitions, long span, int count) {
         Map<TopicPartition, Deque<Long>> read = new HashMap<>();
         partitions.forEach(partition -> consumer.seek(partition, from(partition, span)));
+        var stall = new Stall();
         while (partitions.stream().anyMatch(each -> consumer.position(each) < end(each))) {
+            stall.check(consumer, partitions);
             for (ConsumerRecord<?, ?> record : consumer.poll(POLL)) {
                 var partition = new TopicPartition(record.topic(), record.partition());
                 if (record.offset() < end(partition)) {

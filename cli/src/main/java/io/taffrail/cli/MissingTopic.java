@@ -1,13 +1,15 @@
 package io.taffrail.cli;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.Futures;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutionException;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
@@ -24,29 +26,37 @@ final class MissingTopic {
                         + " create it with `taffrail topic create`.");
     }
 
+    /** Empty if the cluster has no such topic. */
+    static Optional<TopicDescription> find(Admin admin, String topic) {
+        try {
+            return Optional.of(describe(admin, topic));
+        } catch (CommandFailure missing) {
+            return Optional.empty();
+        }
+    }
+
     /**
      * @throws CommandFailure when the cluster has no such topic
      */
-    static TopicDescription describe(Admin admin, String topic)
-            throws ExecutionException, InterruptedException {
+    static TopicDescription describe(Admin admin, String topic) {
         return Objects.requireNonNull(describe(admin, List.of(topic)).get(topic));
     }
 
     /**
      * @throws CommandFailure with the first that the cluster does not have
      */
-    static Map<String, TopicDescription> describe(Admin admin, Collection<String> topics)
-            throws ExecutionException, InterruptedException {
-        var asked = admin.describeTopics(topics).topicNameValues();
+    static Map<String, TopicDescription> describe(Admin admin, Collection<String> topics) {
+        var asked =
+                admin.describeTopics(
+                                topics,
+                                new DescribeTopicsOptions().includeAuthorizedOperations(true))
+                        .topicNameValues();
         Map<String, TopicDescription> descriptions = new LinkedHashMap<>();
         for (String topic : topics) {
             try {
-                descriptions.put(topic, Objects.requireNonNull(asked.get(topic)).get());
-            } catch (ExecutionException e) {
-                if (e.getCause() instanceof UnknownTopicOrPartitionException) {
-                    throw failure(topic);
-                }
-                throw e;
+                descriptions.put(topic, Futures.get(Objects.requireNonNull(asked.get(topic))));
+            } catch (UnknownTopicOrPartitionException e) {
+                throw failure(topic);
             }
         }
         return descriptions;

@@ -3,36 +3,33 @@ package io.taffrail.cli;
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.gateway.GatewayClient;
 import io.taffrail.cli.schema.ClusterSchemas;
 import io.taffrail.cli.schema.TopicRecords;
+import io.taffrail.plan.ProtectedTopics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.core.JacksonException;
 
 /**
  * {@code taffrail produce TOPIC [VALUE…]}: one record per argument, whole file, or line of standard
@@ -50,7 +47,6 @@ final class ProduceCommand implements Callable<Integer> {
 
     @Mixin private Cluster cluster = new Cluster();
     @Mixin private Output output = new Output();
-    @Mixin private GatewayClient gateway = new GatewayClient();
 
     @Parameters(index = "0", paramLabel = "TOPIC")
     private String topic = "";
@@ -77,8 +73,21 @@ final class ProduceCommand implements Callable<Integer> {
     @Option(
             names = {"-H", "--header"},
             paramLabel = "NAME=VALUE",
-            description = "A header to add to every record. Repeatable.")
-    private Map<String, String> headers = Map.of();
+            description =
+                    "A header to add to every record. Repeatable. Without =VALUE, the value is null.")
+    private List<String> headers = List.of();
+
+    @Option(
+            names = "--tombstone",
+            description =
+                    "Send tombstones: one for the key of -k, or one for each argument or line, which is then a key.")
+    private boolean isTombstone;
+
+    @Option(
+            names = "--records",
+            description =
+                    "Each line is a record as `consume --stored --format json` prints it. Its bytes, headers, timestamp and partition are preserved.")
+    private boolean isRecords;
 
     @Option(
             names = {"-z", "--compression"},
@@ -106,88 +115,104 @@ final class ProduceCommand implements Callable<Integer> {
     private boolean dryRun;
 
     private TopicRecords records = TopicRecords.PLAIN;
-    private final AtomicLong acknowledged = new AtomicLong();
-    private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
-    private volatile @Nullable RecordMetadata last;
 
     @Override
-    public Integer call() throws Exception {
-        if (!isAsStored) {
-            records = TopicRecords.of(new ClusterSchemas(gateway, cluster::id), topic);
+    public Integer call() throws IOException {
+        requireCompatibleOptions();
+        ProduceTarget target;
+        try (Admin admin = cluster.admin()) {
+            target = ProduceTarget.of(admin, topic, dryRun);
+            if (!isAsStored && !isRecords && (cluster.isGatewayNamed() || mayHaveSchemas(admin))) {
+                records = schemas();
+            }
         }
+        boolean isCompressed = !compression.equals("none");
         if (dryRun) {
-            return onlySay();
+            var count = new AtomicLong();
+            readAll((record, place) -> {
+                target.check(record, isCompressed, place);
+                count.incrementAndGet();
+            });
+            reportDryRun(count.get());
+            return 0;
         }
-        try (var producer =
-                new KafkaProducer<byte[], byte[]>(
-                        properties(), new ByteArraySerializer(), new ByteArraySerializer())) {
+        try (var sender = new RecordSender(properties(target))) {
             try {
-                readAll((key, value) -> send(producer, key, value));
-            } catch (CommandFailure unreadable) {
-                producer.flush();
-                throw new CommandFailure(unreadable.getMessage() + appendedBefore());
-            }
-            producer.flush();
-        }
-        Exception failed = failure.get();
-        if (failed != null) {
-            throw isMissing(failed) ? MissingTopic.failure(topic) : failed;
-        }
-        report();
-        return 0;
-    }
-
-    private String appendedBefore() {
-        long records = acknowledged.get();
-        return records == 0 ? "" : " (" + records + " earlier records were appended)";
-    }
-
-    /**
-     * Without this check the producer would wait for the missing topic, and then only report a
-     * timeout.
-     */
-    private boolean isMissing(Exception failed) throws InterruptedException {
-        if (!(failed instanceof TimeoutException
-                || failed instanceof UnknownTopicOrPartitionException)) {
-            return false;
-        }
-        try (Admin admin = cluster.admin()) {
-            MissingTopic.describe(admin, topic);
-            return false;
-        } catch (CommandFailure missing) {
-            return true;
-        } catch (ExecutionException e) {
-            return false;
-        }
-    }
-
-    /** Reads what would be appended, and asks whether there is a topic for it. */
-    private int onlySay() throws ExecutionException, InterruptedException, IOException {
-        try (Admin admin = cluster.admin()) {
-            int partitions = MissingTopic.describe(admin, topic).partitions().size();
-            if (partition != null && (partition < 0 || partition >= partitions)) {
+                readAll((record, place) -> {
+                    target.check(record, isCompressed, place);
+                    sender.send(record);
+                });
+            } catch (CommandFailure | IOException invalid) {
+                sender.finish();
+                long appended = sender.acknowledged();
                 throw new CommandFailure(
-                        "Topic "
-                                + topic
-                                + " has no partition "
-                                + partition
-                                + ". Use a partition from 0 to "
-                                + (partitions - 1)
-                                + ".");
+                        invalid.getMessage()
+                                + (appended == 0
+                                        ? ""
+                                        : " (" + appended + " earlier records were appended)"));
             }
-        }
-        var count = new AtomicLong();
-        readAll((_, _) -> count.incrementAndGet());
-        if (output.isJson()) {
-            Output.json(
-                    System.out, Map.of("topic", topic, "records", count.get(), "dry_run", true));
-        } else {
-            System.err.printf("would append %d records to %s%n", count.get(), topic);
+            sender.finish();
+            report(sender.last(), sender.acknowledged());
         }
         return 0;
+    }
+
+    private void requireCompatibleOptions() {
+        if (!List.of("all", "-1", "1", "0").contains(acks)
+                || !List.of("none", "gzip", "snappy", "lz4", "zstd").contains(compression)) {
+            throw new CommandFailure(
+                    "Invalid --acks %s or --compression %s. Use all, 1 or 0, and none, gzip, snappy, lz4 or zstd."
+                            .formatted(acks, compression));
+        }
+        if (partition != null && partition < 0) {
+            throw new CommandFailure(
+                    "Invalid --partition " + partition + ". Partitions start at 0.");
+        }
+        if (isRecords
+                && (isTombstone || key != null || keySeparator != null || !headers.isEmpty())) {
+            throw new CommandFailure(
+                    "--records cannot be combined with -k, -K, -H or --tombstone.");
+        }
+        if (key != null && keySeparator != null) {
+            throw new CommandFailure("-k and -K are mutually exclusive.");
+        }
+        if (isTombstone && (keySeparator != null || key != null && !values.isEmpty())) {
+            throw new CommandFailure(
+                    "A tombstone has no value. Use -k KEY without values, or give only keys.");
+        }
+    }
+
+    private static boolean mayHaveSchemas(Admin admin) {
+        try {
+            return MissingTopic.find(admin, ProtectedTopics.SCHEMAS).isPresent();
+        } catch (AuthorizationException e) {
+            return true;
+        }
+    }
+
+    private TopicRecords schemas() {
+        try {
+            return TopicRecords.of(new ClusterSchemas(cluster), topic);
+        } catch (CommandFailure e) {
+            throw new CommandFailure(
+                    "Cannot look up the schema of topic %s, so nothing was sent (--stored sends the bytes without a schema): %s"
+                            .formatted(topic, e.getMessage()));
+        }
+    }
+
+    private void reportDryRun(long count) {
+        if (output.isJson()) {
+            Output.json(System.out, Map.of("topic", topic, "records", count, "dry_run", true));
+        } else {
+            System.err.printf("would append %d records to %s%n", count, topic);
+        }
     }
 
     private void readAll(Sink sink) throws IOException {
+        if (isTombstone && key != null) {
+            accept(utf8(key), null, "the argument", sink);
+            return;
+        }
         if (values.isEmpty()) {
             readLines(sink);
         }
@@ -195,7 +220,7 @@ final class ProduceCommand implements Callable<Integer> {
             if (value.startsWith("@@")) {
                 read(bytes(value.substring(1)), "the argument", sink);
             } else if (value.startsWith("@") && value.length() > 1) {
-                accept(utf8(key), contents(value.substring(1)), value.substring(1), sink);
+                readWhole(contents(value.substring(1)), value.substring(1), sink);
             } else {
                 read(bytes(value), "the argument", sink);
             }
@@ -220,13 +245,18 @@ final class ProduceCommand implements Callable<Integer> {
         }
     }
 
-    private Properties properties() {
+    private Properties properties(ProduceTarget target) {
         Properties properties = cluster.properties();
         properties.put("acks", acks);
         properties.put("enable.idempotence", acks.equals("all"));
         properties.put("compression.type", compression);
         properties.put("linger.ms", 5);
-        properties.put("batch.size", 128 * 1024);
+        properties.put("batch.size", Math.min(128 * 1024, target.batchBytesMax()));
+        // The producer compares an upper estimate of a record's size with these limits.
+        long requestBytes =
+                Math.max(target.batchBytesMax(), ProduceTarget.DEFAULT_BATCH_BYTES_MAX) + 1_024L;
+        properties.put("max.request.size", (int) Math.min(requestBytes, Integer.MAX_VALUE));
+        properties.put("buffer.memory", Math.max(requestBytes, 32 << 20));
         properties.put("max.block.ms", 15_000);
         properties.put("delivery.timeout.ms", 60_000);
         return properties;
@@ -237,9 +267,7 @@ final class ProduceCommand implements Callable<Integer> {
         boolean isWatched = System.console() != null && System.console().isTerminal();
         try (ProgressBar progress = isWatched ? progress() : null) {
             for (byte[] line = lines.next(); line != null; line = lines.next()) {
-                if (failure.get() != null) {
-                    return;
-                }
+
                 read(line, "line " + lines.number(), sink);
                 if (progress != null) {
                     progress.step();
@@ -259,7 +287,7 @@ final class ProduceCommand implements Callable<Integer> {
 
     /** Where records go, each as it is read. */
     private interface Sink {
-        void accept(byte @Nullable [] key, byte @Nullable [] value);
+        void accept(ProducerRecord<byte[], byte[]> record, String place);
     }
 
     /**
@@ -267,7 +295,7 @@ final class ProduceCommand implements Callable<Integer> {
      */
     private void read(byte[] text, String place, Sink sink) {
         if (keySeparator == null) {
-            accept(utf8(key), text, place, sink);
+            readWhole(text, place, sink);
             return;
         }
         String line = new String(text, StandardCharsets.UTF_8);
@@ -288,32 +316,44 @@ final class ProduceCommand implements Callable<Integer> {
                 sink);
     }
 
-    /** Passes a record on as it is to be stored. */
-    private void accept(
-            byte @Nullable [] recordKey, byte @Nullable [] value, String place, Sink sink) {
-        sink.accept(records.key(recordKey, place), records.value(value, place));
-    }
-
-    private void send(
-            KafkaProducer<byte[], byte[]> producer,
-            byte @Nullable [] recordKey,
-            byte @Nullable [] value) {
-        var record = new ProducerRecord<>(topic, partition, recordKey, value);
-        headers.forEach((name, text) -> record.headers().add(name, bytes(text)));
-        producer.send(record, this::onAcknowledged);
-    }
-
-    private void onAcknowledged(@Nullable RecordMetadata metadata, @Nullable Exception failed) {
-        if (failed != null) {
-            failure.compareAndSet(null, failed);
+    private void readWhole(byte[] input, String place, Sink sink) {
+        if (isRecords) {
+            sink.accept(parseRecord(input, place), place);
+        } else if (isTombstone) {
+            accept(input, null, place, sink);
         } else {
-            acknowledged.incrementAndGet();
-            last = metadata;
+            accept(utf8(key), input, place, sink);
         }
     }
 
-    private void report() {
-        RecordMetadata metadata = last;
+    private ProducerRecord<byte[], byte[]> parseRecord(byte[] line, String place) {
+        try {
+            return FoundRecord.toProduce(line, topic, partition);
+        } catch (IllegalArgumentException | JacksonException | DateTimeException e) {
+            throw new CommandFailure(
+                    place
+                            + " is not a valid record: "
+                            + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+        }
+    }
+
+    /** Passes a record on as it is to be stored. */
+    private void accept(
+            byte @Nullable [] recordKey, byte @Nullable [] value, String place, Sink sink) {
+        var record =
+                new ProducerRecord<byte[], byte[]>(
+                        topic,
+                        partition,
+                        records.key(recordKey, place),
+                        records.value(value, place));
+        for (String header : headers) {
+            String[] parts = header.split("=", 2);
+            record.headers().add(parts[0], parts.length == 1 ? null : bytes(parts[1]));
+        }
+        sink.accept(record, place);
+    }
+
+    private void report(@Nullable RecordMetadata metadata, long acknowledged) {
         if (metadata == null) {
             return;
         }
@@ -324,15 +364,15 @@ final class ProduceCommand implements Callable<Integer> {
                             "topic", metadata.topic(),
                             "partition", metadata.partition(),
                             "offset", metadata.offset(),
-                            "records", acknowledged.get()));
-        } else if (acknowledged.get() == 1) {
+                            "records", acknowledged));
+        } else if (acknowledged == 1) {
             System.err.printf(
                     "appended to %s[%d]@%d%n",
                     metadata.topic(), metadata.partition(), metadata.offset());
         } else {
             System.err.printf(
                     "appended %d records, the last at %s[%d]@%d%n",
-                    acknowledged.get(), metadata.topic(), metadata.partition(), metadata.offset());
+                    acknowledged, metadata.topic(), metadata.partition(), metadata.offset());
         }
     }
 

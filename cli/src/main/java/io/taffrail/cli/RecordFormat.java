@@ -5,8 +5,11 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
@@ -49,10 +52,16 @@ final class RecordFormat {
 
     /** As HTTP writes it: what is not text is {@code {"base64": "…"}}. */
     static Map<String, @Nullable Object> json(ConsumerRecord<byte[], byte[]> record) {
-        var headers = new LinkedHashMap<String, @Nullable Object>();
+        var byName = new LinkedHashMap<String, List<@Nullable Object>>();
+        List<List<@Nullable Object>> inOrder = new ArrayList<>();
         for (Header header : record.headers()) {
-            headers.put(header.key(), jsonOf(header.value()));
+            Object value = jsonOf(header.value());
+            byName.computeIfAbsent(header.key(), _ -> new ArrayList<>()).add(value);
+            inOrder.add(Arrays.asList(header.key(), value));
         }
+        var headers = new LinkedHashMap<String, @Nullable Object>();
+        byName.forEach((name, values) ->
+                headers.put(name, values.size() == 1 ? values.getFirst() : values));
         var json = new LinkedHashMap<String, @Nullable Object>();
         json.put("topic", record.topic());
         json.put("partition", record.partition());
@@ -61,6 +70,9 @@ final class RecordFormat {
         json.put("key", jsonOf(record.key()));
         json.put("value", jsonOf(record.value()));
         json.put("headers", headers);
+        if (inOrder.size() > headers.size()) {
+            json.put("header_list", inOrder);
+        }
         return json;
     }
 

@@ -1,9 +1,9 @@
 package io.taffrail.cli;
 
 import io.taffrail.cli.command.CommandFailure;
-import io.taffrail.cli.gateway.EventLines;
-import io.taffrail.cli.gateway.EventLines.Event;
-import io.taffrail.cli.gateway.GatewayClient;
+import io.taffrail.cli.command.EventLines;
+import io.taffrail.cli.command.EventLines.Event;
+import io.taffrail.cli.command.GatewayClient;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,8 @@ package io.taffrail.cli;
 import com.sun.management.OperatingSystemMXBean;
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
-import io.taffrail.cli.gateway.GatewayClient;
+import io.taffrail.cli.command.Seconds;
+import io.taffrail.cli.command.StandardOutput;
 import io.taffrail.cli.schema.ClusterSchemas;
 import io.taffrail.cli.schema.ShownRecords;
 import io.taffrail.cli.sql.CsvPrinter;
@@ -19,7 +20,6 @@ import io.taffrail.sql.EngineLimits;
 import io.taffrail.sql.ResultSink;
 import io.taffrail.sql.SqlEngine;
 import io.taffrail.sql.SqlFailure;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -53,7 +53,6 @@ final class SqlCommand implements Callable<Integer> {
     }
 
     @Mixin private Cluster cluster = new Cluster();
-    @Mixin private GatewayClient gateway = new GatewayClient();
 
     @Parameters(
             paramLabel = "STATEMENT",
@@ -105,8 +104,10 @@ final class SqlCommand implements Callable<Integer> {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
+            converter = Seconds.class,
             defaultValue = "0",
-            description = "Cancel the query after this many seconds (default: no timeout).")
+            description =
+                    "Cancel the query after this many seconds, or a duration such as 2m (default: no timeout).")
     private long timeoutSeconds;
 
     private volatile @Nullable Runnable cancel;
@@ -146,11 +147,7 @@ final class SqlCommand implements Callable<Integer> {
     }
 
     private void answer(String asked, EngineLimits limits) {
-        var out =
-                new PrintStream(
-                        new BufferedOutputStream(System.out, 1 << 16),
-                        false,
-                        StandardCharsets.UTF_8);
+        PrintStream out = StandardOutput.buffered();
         ResultPrinter printer =
                 switch (format) {
                     case table -> new TablePrinter(out);
@@ -161,10 +158,10 @@ final class SqlCommand implements Callable<Integer> {
         var topics =
                 new KafkaTopics(
                         cluster,
-                        () -> new ShownRecords(new ClusterSchemas(gateway, cluster::id)),
+                        () -> new ShownRecords(new ClusterSchemas(cluster)),
                         new ReadBounds(
-                                StartOffset.parse(from)::find,
-                                StartOffset.parse(to)::find,
+                                StartOffset.parse(from, cluster)::find,
+                                StartOffset.parse(to, cluster)::findEnds,
                                 recordsMax),
                         progress,
                         SqlCommand::note);

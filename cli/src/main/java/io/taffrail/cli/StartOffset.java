@@ -1,50 +1,59 @@
 package io.taffrail.cli;
 
+import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
+import io.taffrail.plan.OffsetToken;
+import io.taffrail.plan.Position;
+import io.taffrail.plan.Times;
+import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Where to begin: {@code start}, {@code end}, {@code +N} after the start, {@code -N} for the last N
- * records, an offset {@code N}, or {@code @TIME} as ISO 8601 or milliseconds since the epoch.
+ * Resolves a position for a consumer. {@code +N} counts from the start, {@code -N} from the end.
  */
-record StartOffset(Kind kind, long number) {
+record StartOffset(Position position) {
 
-    enum Kind {
-        START,
-        END,
-        AFTER_START,
-        BEFORE_END,
-        OFFSET,
-        TIME
-    }
-
-    static StartOffset parse(String text) {
-        try {
-            return switch (text.charAt(0)) {
-                case 's', 'b' -> new StartOffset(Kind.START, 0);
-                case 'e' -> new StartOffset(Kind.END, 0);
-                case '+' -> new StartOffset(Kind.AFTER_START, Long.parseLong(text.substring(1)));
-                case '-' -> new StartOffset(Kind.BEFORE_END, Long.parseLong(text.substring(1)));
-                case '@' -> new StartOffset(Kind.TIME, timeMs(text.substring(1)));
-                default -> new StartOffset(Kind.OFFSET, Long.parseLong(text));
-            };
-        } catch (NumberFormatException | DateTimeParseException | IndexOutOfBoundsException e) {
+    /**
+     * @param cluster contacted only to check the topic ids of a token
+     */
+    static StartOffset parse(String text, Cluster cluster) {
+        Position position = Position.parse(text, Clock.systemUTC().millis());
+        if (position == null || position instanceof Position.Group) {
             throw new CommandFailure(
-                    "'" + text + "' is not an offset. Use start, end, N, +N, -N or @TIME.");
+                    "'%s' is not an offset. Use earliest, latest, N, +N from the start, -N from the end, %s, or a resume token."
+                            .formatted(text, Position.TIME_FORMS));
         }
+        if (position instanceof OffsetToken token && !token.topicIds().isEmpty()) {
+            try (Admin admin = cluster.admin()) {
+                token.topicIds()
+                        .keySet()
+                        .forEach(topic ->
+                                token.requireCurrent(
+                                        topic,
+                                        AdminView.idOf(MissingTopic.describe(admin, topic))));
+            }
+        }
+        return new StartOffset(position);
     }
 
-    private static long timeMs(String text) {
-        return text.chars().allMatch(Character::isDigit)
-                ? Long.parseLong(text)
-                : Instant.parse(text).toEpochMilli();
+    /** Like {@link #find}, but a partition that a token does not name is read to its end. */
+    Map<TopicPartition, Long> findEnds(Consumer<?, ?> consumer, Set<TopicPartition> partitions) {
+        Map<TopicPartition, Long> ends = new HashMap<>(find(consumer, partitions));
+        if (position instanceof OffsetToken token) {
+            consumer.endOffsets(partitions)
+                    .forEach((partition, end) -> {
+                        if (!token.offsets().containsKey(AdminView.planned(partition))) {
+                            ends.put(partition, end);
+                        }
+                    });
+        }
+        return ends;
     }
 
     /** The offset in each partition that a consumer is assigned; it is moved there. */
@@ -59,9 +68,9 @@ record StartOffset(Kind kind, long number) {
         Map<TopicPartition, Long> starts = consumer.beginningOffsets(partitions);
         Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
         Map<TopicPartition, Long> times = new HashMap<>();
-        if (kind == Kind.TIME) {
+        if (position instanceof Position.Time(long timestampMs)) {
             Map<TopicPartition, Long> asked = new HashMap<>();
-            partitions.forEach(partition -> asked.put(partition, number));
+            partitions.forEach(partition -> asked.put(partition, timestampMs));
             consumer.offsetsForTimes(asked)
                     .forEach((partition, found) -> {
                         if (found != null) {
@@ -70,20 +79,32 @@ record StartOffset(Kind kind, long number) {
                     });
         }
         Map<TopicPartition, Long> last =
-                kind == Kind.BEFORE_END && number > 0 && number <= LastRecords.COUNT_MAX
+                position instanceof Position.Relative(boolean isBackward, long number)
+                                && isBackward
+                                && number > 0
+                                && number <= LastRecords.COUNT_MAX
                         ? new LastRecords(consumer, starts, ends).find((int) number)
                         : Map.of();
         for (TopicPartition partition : partitions) {
             long start = starts.getOrDefault(partition, 0L);
             long end = ends.getOrDefault(partition, start);
             long wanted =
-                    switch (kind) {
-                        case START -> start;
-                        case END -> end;
-                        case AFTER_START -> start + number;
-                        case BEFORE_END -> last.getOrDefault(partition, end - number);
-                        case OFFSET -> number;
-                        case TIME -> times.getOrDefault(partition, end);
+                    switch (position) {
+                        case Position.Earliest _ -> start;
+                        case Position.Latest _, Position.Group _ -> end;
+                        case Position.Relative(boolean isBackward, long number) ->
+                                isBackward
+                                        ? last.getOrDefault(partition, end - number)
+                                        : start + number;
+                        case Position.Offset(long offset)
+                                when offset > end && Times.looksLikeTime(offset) ->
+                                throw new CommandFailure(
+                                        "Offset %d is beyond the end of %s, and looks like a time. For a time, use @ and epoch milliseconds."
+                                                .formatted(offset, partition));
+                        case Position.Offset(long offset) -> offset;
+                        case Position.Time _ -> times.getOrDefault(partition, end);
+                        case OffsetToken token ->
+                                token.offsets().getOrDefault(AdminView.planned(partition), start);
                     };
             consumer.seek(partition, Math.clamp(wanted, start, end));
         }

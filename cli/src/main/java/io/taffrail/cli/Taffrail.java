@@ -4,6 +4,7 @@ import io.taffrail.cli.bench.BenchCommand;
 import io.taffrail.cli.cluster.ClusterCommand;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.SignIn;
+import io.taffrail.cli.command.StandardOutput;
 import io.taffrail.cli.connector.ConnectorCommand;
 import io.taffrail.cli.doctor.DoctorCommand;
 import io.taffrail.cli.gateway.BrokerCommand;
@@ -12,6 +13,7 @@ import io.taffrail.cli.gateway.TransactionCommand;
 import io.taffrail.cli.registry.SchemaCommand;
 import io.taffrail.cli.secure.SecureCommand;
 import io.taffrail.cli.sql.ProcessMemory;
+import io.taffrail.plan.PlanException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -72,6 +74,7 @@ public final class Taffrail {
 
     public static void main(String[] arguments) {
         ProcessMemory.own();
+        StandardOutput.own();
         System.exit(commandLine().execute(arguments));
     }
 
@@ -83,8 +86,19 @@ public final class Taffrail {
         return all.setExpandAtFiles(false)
                 .setExecutionStrategy(parsed -> {
                     Taffrail root = all.getCommand();
-                    SignIn.read(Optional.ofNullable(root.signIn));
-                    return new CommandLine.RunLast().execute(parsed);
+                    try {
+                        SignIn.read(Optional.ofNullable(root.signIn));
+                    } catch (CommandFailure e) {
+                        throw new CommandLine.ExecutionException(all, e.toString(), e);
+                    }
+                    int status = new CommandLine.RunLast().execute(parsed);
+                    if (StandardOutput.hasFailed()) {
+                        all.getErr()
+                                .println(
+                                        "taffrail: Cannot write to standard output, so the output is incomplete. Check for a full disk.");
+                        return CommandLine.ExitCode.SOFTWARE;
+                    }
+                    return status;
                 })
                 .setExecutionExceptionHandler((failure, commandLine, parsed) -> {
                     commandLine.getErr().println("taffrail: " + reason(failure));
@@ -123,7 +137,9 @@ public final class Taffrail {
             return "Cannot access " + failed.getFile() + ": " + reason(failed);
         }
         boolean isExpected =
-                innermost instanceof KafkaException || innermost instanceof CommandFailure;
+                innermost instanceof KafkaException
+                        || innermost instanceof CommandFailure
+                        || innermost instanceof PlanException;
         return isExpected ? message : name + ": " + message;
     }
 

@@ -2,7 +2,10 @@ package io.taffrail.cli;
 
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Planned;
+import io.taffrail.plan.Plan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +20,8 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreatePartitionsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -54,10 +59,7 @@ final class TopicAlterCommand implements Callable<Integer> {
             description = "Reset a setting to its default. Repeatable.")
     private List<String> unset = new ArrayList<>();
 
-    @Option(
-            names = "--dry-run",
-            description = "Validate and show the changes without applying them.")
-    private boolean dryRun;
+    @Mixin private Planned planned = new Planned();
 
     /**
      * @param after null for the cluster's default
@@ -72,10 +74,12 @@ final class TopicAlterCommand implements Callable<Integer> {
                             + " --unset NAME.");
         }
         try (Admin admin = on.admin()) {
-            List<Change> changes = changes(admin);
+            TopicDescription described = MissingTopic.describe(admin, topic);
+            List<Change> changes = changes(admin, described.partitions().size());
             // All changes are checked before the first one is made.
             alter(admin, true);
-            if (!dryRun) {
+            if (planned.confirm(
+                    Plan.of("alter_topic", "topic_id", described.topicId(), "changes", changes))) {
                 alter(admin, false);
             }
             show(changes);
@@ -83,9 +87,10 @@ final class TopicAlterCommand implements Callable<Integer> {
         return 0;
     }
 
-    private List<Change> changes(Admin admin) throws ExecutionException, InterruptedException {
+    private List<Change> changes(Admin admin, int now)
+            throws ExecutionException, InterruptedException {
         List<Change> changes = new ArrayList<>();
-        int now = MissingTopic.describe(admin, topic).partitions().size();
+
         if (partitions != null) {
             changes.add(
                     new Change("partitions", Integer.toString(now), Integer.toString(partitions)));
@@ -122,11 +127,19 @@ final class TopicAlterCommand implements Callable<Integer> {
                         new AlterConfigOp(
                                 new ConfigEntry(name, null), AlterConfigOp.OpType.DELETE)));
         if (!operations.isEmpty()) {
-            admin.incrementalAlterConfigs(
-                            Map.of(resource(), operations),
-                            new AlterConfigsOptions().validateOnly(onlyCheck))
-                    .all()
-                    .get();
+            try {
+                Futures.get(
+                        admin.incrementalAlterConfigs(
+                                        Map.of(resource(), operations),
+                                        new AlterConfigsOptions().validateOnly(onlyCheck))
+                                .all());
+            } catch (KafkaException e) {
+                throw onlyCheck || partitions == null
+                        ? e
+                        : new CommandFailure(
+                                "The partitions were added, but the settings were not changed: "
+                                        + e.getMessage());
+            }
         }
     }
 
@@ -136,7 +149,8 @@ final class TopicAlterCommand implements Callable<Integer> {
 
     private void show(List<Change> changes) {
         if (as.isJson()) {
-            Output.jsonLines(System.out, changes.stream().map(this::json).toList());
+            Output.jsonLines(
+                    System.out, changes.stream().map(this::json).map(planned::json).toList());
             return;
         }
         Output.table(
@@ -149,7 +163,7 @@ final class TopicAlterCommand implements Callable<Integer> {
                                         change.before(),
                                         Objects.requireNonNullElse(change.after(), "(default)")))
                         .toList());
-        System.out.println((dryRun ? "would alter " : "altered ") + topic);
+        System.out.println((planned.isDryRun() ? "would alter " : "altered ") + topic);
     }
 
     private Map<String, @Nullable Object> json(Change change) {
@@ -158,7 +172,7 @@ final class TopicAlterCommand implements Callable<Integer> {
         json.put("setting", change.setting());
         json.put("before", change.before());
         json.put("after", change.after());
-        json.put("dry_run", dryRun);
+        json.put("dry_run", planned.isDryRun());
         return json;
     }
 }

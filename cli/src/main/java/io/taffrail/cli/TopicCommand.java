@@ -1,16 +1,28 @@
 package io.taffrail.cli;
 
 import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Permissions;
+import io.taffrail.cli.command.Planned;
+import io.taffrail.plan.Plan;
+import io.taffrail.plan.ProtectedTopics;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.TopicCollection;
+import org.apache.kafka.common.acl.AclOperation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -61,15 +73,18 @@ final class TopicCommand {
                                             .configs(configs == null ? Map.of() : configs))
                             .toList();
             var result = admin.createTopics(wanted, new CreateTopicsOptions().validateOnly(dryRun));
-            for (String name : topics) {
-                Objects.requireNonNull(result.values().get(name)).get();
-                if (as.isJson()) {
-                    Output.json(
-                            System.out, Map.of("topic", name, dryRun ? "valid" : "created", true));
-                } else {
-                    System.out.println((dryRun ? "would create " : "created ") + name);
-                }
-            }
+            Futures.forEach(
+                    new LinkedHashSet<>(topics),
+                    result.values()::get,
+                    name -> {
+                        if (as.isJson()) {
+                            Output.json(
+                                    System.out,
+                                    Map.of("topic", name, dryRun ? "valid" : "created", true));
+                        } else {
+                            System.out.println((dryRun ? "would create " : "created ") + name);
+                        }
+                    });
         }
         return 0;
     }
@@ -102,26 +117,63 @@ final class TopicCommand {
             @Mixin Cluster on,
             @Mixin Output as,
             @Parameters(paramLabel = "TOPIC", arity = "1..*") List<String> topics,
-            @Option(
-                            names = "--dry-run",
-                            description = "Show what would be deleted without deleting it.")
-                    boolean dryRun)
+            @Mixin Planned planned)
             throws ExecutionException, InterruptedException {
+        boolean dryRun = planned.isDryRun();
         try (Admin admin = on.admin()) {
-            MissingTopic.describe(admin, topics);
-            if (!dryRun) {
-                admin.deleteTopics(topics).all().get();
+            Map<String, TopicDescription> found = MissingTopic.describe(admin, topics);
+            topics.forEach(ProtectedTopics::requireOther);
+            if (dryRun) {
+                requireDeletable(admin, found.values());
             }
-            for (String name : topics) {
-                if (as.isJson()) {
-                    Output.json(
-                            System.out,
-                            Map.of("topic", name, dryRun ? "would_delete" : "deleted", true));
-                } else {
-                    System.out.println((dryRun ? "would delete " : "deleted ") + name);
-                }
+            Consumer<String> report =
+                    name -> {
+                        if (as.isJson()) {
+                            Output.json(
+                                    System.out,
+                                    planned.json(
+                                            Map.of(
+                                                    "topic",
+                                                    name,
+                                                    dryRun ? "would_delete" : "deleted",
+                                                    true)));
+                        } else {
+                            System.out.println((dryRun ? "would delete " : "deleted ") + name);
+                        }
+                    };
+            var plan =
+                    new Plan(
+                            "delete_topic",
+                            found.values().stream()
+                                    .map(topic ->
+                                            Plan.target(
+                                                    "topic_name",
+                                                    topic.name(),
+                                                    "topic_id",
+                                                    AdminView.idOf(topic)))
+                                    .toList());
+            if (planned.confirm(plan)) {
+                // By id, so that a topic that was recreated meanwhile is not deleted.
+                var ids =
+                        TopicCollection.ofTopicIds(
+                                found.values().stream().map(TopicDescription::topicId).toList());
+                var results = admin.deleteTopics(ids).topicIdValues();
+                Futures.forEach(
+                        found.keySet(),
+                        name -> results.get(Objects.requireNonNull(found.get(name)).topicId()),
+                        report);
+            } else {
+                found.keySet().forEach(report);
             }
         }
         return 0;
+    }
+
+    private static void requireDeletable(Admin admin, Collection<TopicDescription> topics) {
+        topics.forEach(topic -> Permissions.require(topic, AclOperation.DELETE));
+        if ("false".equals(AdminView.brokerSettings(admin).get("delete.topic.enable"))) {
+            throw new CommandFailure(
+                    "Topic deletion is disabled. Set delete.topic.enable=true on the cluster.");
+        }
     }
 }

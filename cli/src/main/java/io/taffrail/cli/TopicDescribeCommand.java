@@ -2,8 +2,8 @@ package io.taffrail.cli;
 
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.gateway.GatewayClient;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -38,7 +38,7 @@ import tools.jackson.databind.JsonNode;
 final class TopicDescribeCommand implements Callable<Integer> {
 
     @Mixin private Cluster on = new Cluster();
-    @Mixin private GatewayClient gateway = new GatewayClient();
+
     @Mixin private Output as = new Output();
 
     @Parameters(paramLabel = "TOPIC")
@@ -112,6 +112,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
 
     private Map<Integer, JsonNode> compaction() throws InterruptedException {
         Map<Integer, JsonNode> byPartition = new HashMap<>();
+        GatewayClient gateway = on.requireGateway();
         String path = gateway.clusterPath() + "/topics/" + name + "/partitions";
         for (JsonNode partition : gateway.get(path).path("data")) {
             if (partition.path("compaction").isObject()) {

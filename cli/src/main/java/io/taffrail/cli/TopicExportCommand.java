@@ -1,6 +1,7 @@
 package io.taffrail.cli;
 
 import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,9 +15,12 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TopicListing;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -73,19 +77,43 @@ final class TopicExportCommand implements Callable<Integer> {
                                         .toList())
                         .all()
                         .get();
+        Map<TopicPartition, PartitionReassignment> moving = reassignments(admin);
         return descriptions.values().stream()
                 .map(topic ->
                         definition(
                                 topic,
+                                replicationFactor(topic, moving),
                                 Objects.requireNonNull(settings.get(resource(topic.name())))))
                 .toList();
+    }
+
+    /** Empty if the user may not list them. */
+    private static Map<TopicPartition, PartitionReassignment> reassignments(Admin admin) {
+        try {
+            return Futures.get(admin.listPartitionReassignments().reassignments());
+        } catch (AuthorizationException e) {
+            return Map.of();
+        }
+    }
+
+    /** During a reassignment, the replica list has both the old and the new replicas. */
+    static int replicationFactor(
+            TopicDescription topic, Map<TopicPartition, PartitionReassignment> moving) {
+        PartitionReassignment first = moving.get(new TopicPartition(topic.name(), 0));
+        return first == null
+                ? topic.partitions().stream()
+                        .mapToInt(partition -> partition.replicas().size())
+                        .min()
+                        .orElseThrow()
+                : first.replicas().size() - first.removingReplicas().size();
     }
 
     private static ConfigResource resource(String topic) {
         return new ConfigResource(ConfigResource.Type.TOPIC, topic);
     }
 
-    private static Map<String, Object> definition(TopicDescription topic, Config settings) {
+    private static Map<String, Object> definition(
+            TopicDescription topic, int replicas, Config settings) {
         var own = new TreeMap<String, String>();
         for (ConfigEntry entry : settings.entries()) {
             boolean isOwn = entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG;
@@ -96,7 +124,7 @@ final class TopicExportCommand implements Callable<Integer> {
         var definition = new LinkedHashMap<String, Object>();
         definition.put("name", topic.name());
         definition.put("partitions", topic.partitions().size());
-        definition.put("replicas", topic.partitions().getFirst().replicas().size());
+        definition.put("replicas", replicas);
         definition.put("settings", own);
         return definition;
     }

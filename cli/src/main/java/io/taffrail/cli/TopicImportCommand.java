@@ -1,8 +1,10 @@
 package io.taffrail.cli;
 
+import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.gateway.GatewayClient;
+import io.taffrail.cli.command.Planned;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +16,6 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
@@ -32,22 +33,18 @@ final class TopicImportCommand implements Callable<Integer> {
 
     private static final String STANDARD_INPUT = "-";
 
-    @Mixin private GatewayClient gateway = new GatewayClient();
+    @Mixin private Cluster on = new Cluster();
+    private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
 
     @Parameters(paramLabel = "FILE", description = "The file to import, or - for standard input.")
     private String file = "";
 
-    @Option(
-            names = "--dry-run",
-            description = "Validate the file and show the changes without applying them.")
-    private boolean dryRun;
+    @Mixin private Planned planned = new Planned();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        JsonNode done =
-                gateway.put(
-                        gateway.clusterPath() + "/topic-definitions?dry_run=" + dryRun, content());
+        JsonNode done = gateway.send(planned, "PUT", "topic-definitions", content());
         if (as.isJson()) {
             Output.jsonLines(System.out, json(done));
             return 0;
@@ -62,7 +59,7 @@ final class TopicImportCommand implements Callable<Integer> {
                         "the retention of %s is reduced: older records %s deleted"
                                 .formatted(
                                         topic.path("topic_name").asString(""),
-                                        dryRun ? "would be" : "will be"));
+                                        planned.isDryRun() ? "would be" : "will be"));
             }
         }
         System.out.println(summary(done));
@@ -84,7 +81,7 @@ final class TopicImportCommand implements Callable<Integer> {
     }
 
     private String summary(JsonNode done) {
-        return (dryRun
+        return (planned.isDryRun()
                         ? "topics: %d to create, %d to change, %d unchanged"
                         : "topics: %d created, %d changed, %d unchanged")
                 .formatted(
@@ -121,8 +118,8 @@ final class TopicImportCommand implements Callable<Integer> {
             line.put("created", topic.path("is_new"));
             line.put("changes", topic.path("changes"));
             line.put("may_delete_records", topic.path("may_delete_records"));
-            line.put("dry_run", dryRun);
-            lines.add(line);
+            line.put("dry_run", planned.isDryRun());
+            lines.add(planned.json(line));
         }
         return lines;
     }

@@ -2,7 +2,11 @@ package io.taffrail.cli;
 
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Permissions;
+import io.taffrail.cli.command.Planned;
+import io.taffrail.plan.Plan;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,9 +22,9 @@ import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
+import org.apache.kafka.common.acl.AclOperation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code taffrail user list|set-password|delete}: who can sign in, at whatever door. */
@@ -78,10 +82,10 @@ final class UserCommand {
     int setPassword(
             @Mixin Cluster on,
             @Mixin Output as,
-            @Option(names = "--dry-run", description = "Show the change without applying it.")
-                    boolean dryRun,
+            @Mixin Planned planned,
             @Parameters(paramLabel = "USER", description = "The user name.") String user)
             throws ExecutionException, InterruptedException, IOException {
+
         String password = password(user);
         var changes = new ArrayList<UserScramCredentialAlteration>();
         for (ScramMechanism mechanism : MECHANISMS) {
@@ -92,7 +96,7 @@ final class UserCommand {
         return alter(
                 on,
                 as,
-                dryRun,
+                planned,
                 user,
                 changes,
                 "would get a new password",
@@ -128,10 +132,10 @@ final class UserCommand {
     int delete(
             @Mixin Cluster on,
             @Mixin Output as,
-            @Option(names = "--dry-run", description = "Show the change without applying it.")
-                    boolean dryRun,
+            @Mixin Planned planned,
             @Parameters(paramLabel = "USER", description = "The user name.") String user)
             throws ExecutionException, InterruptedException {
+
         List<UserScramCredentialAlteration> changes;
         try (Admin admin = on.admin()) {
             UserScramCredentialsDescription known =
@@ -147,27 +151,41 @@ final class UserCommand {
                                     info -> new UserScramCredentialDeletion(user, info.mechanism()))
                             .toList();
         }
-        return alter(on, as, dryRun, user, changes, "would be deleted", "was deleted");
+        return alter(on, as, planned, user, changes, "would be deleted", "was deleted");
     }
 
     private static int alter(
             Cluster on,
             Output as,
-            boolean dryRun,
+            Planned planned,
             String user,
             List<UserScramCredentialAlteration> changes,
-            String planned,
+            String intended,
             String done)
             throws ExecutionException, InterruptedException {
-        if (!dryRun) {
-            try (Admin admin = on.admin()) {
+        boolean dryRun = planned.isDryRun();
+        try (Admin admin = on.admin()) {
+            if (dryRun) {
+                Permissions.requireOnCluster(admin, AclOperation.ALTER);
+            }
+            boolean exists =
+                    Futures.get(admin.describeUserScramCredentials().users()).contains(user);
+            if (planned.confirm(
+                    Plan.of(
+                            changes.getFirst() instanceof UserScramCredentialDeletion
+                                    ? "delete_user"
+                                    : "set_password",
+                            "user_name",
+                            user,
+                            "exists",
+                            exists))) {
                 admin.alterUserScramCredentials(changes).all().get();
             }
         }
         if (as.isJson()) {
-            Output.json(System.out, Map.of("user", user, "dry_run", dryRun));
+            Output.json(System.out, planned.json(Map.of("user", user, "dry_run", dryRun)));
         } else {
-            System.out.println(user + " " + (dryRun ? planned : done));
+            System.out.println(user + " " + (dryRun ? intended : done));
         }
         return 0;
     }

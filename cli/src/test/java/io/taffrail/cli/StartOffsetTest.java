@@ -3,7 +3,11 @@ package io.taffrail.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.taffrail.cli.StartOffset.Kind;
+import io.taffrail.cli.command.Cluster;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.MockConsumer;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,30 +15,57 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StartOffsetTest {
 
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+
     @ParameterizedTest
     @CsvSource({
-        "start,START,0",
-        "beginning,START,0",
-        "end,END,0",
-        "17,OFFSET,17",
-        "+5,AFTER_START,5",
-        "-10,BEFORE_END,10",
-        "@1700000000000,TIME,1700000000000"
+        "start,10",
+        "beginning,10",
+        "earliest,10",
+        "end,20",
+        "latest,20",
+        "17,17",
+        "3,10",
+        "+5,15",
+        "-0,20",
+        "-99999,10",
+        "orders:0=12,12",
+        "orders:1=12,10"
     })
-    void theFormsThatFingersKnowAreUnderstood(String text, Kind kind, long number) {
-        assertThat(StartOffset.parse(text)).isEqualTo(new StartOffset(kind, number));
+    void aPositionResolvesToAnOffsetWithinTheLog(String text, long offset) {
+        assertThat(find(text)).containsEntry(ORDERS, offset);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "x",
+                "+",
+                "-",
+                "@",
+                "@noon",
+                "1.5",
+                "+a",
+                "banana",
+                "stored",
+                "group:billing"
+            })
+    void otherTextIsRejected(String text) {
+        assertThatThrownBy(() -> find(text))
+                .hasMessageContaining("'" + text + "' is not an offset");
     }
 
     @Test
-    void aTimeMayBeWrittenAsPeopleWriteIt() {
-        assertThat(StartOffset.parse("@2026-11-21T00:00:00Z"))
-                .isEqualTo(new StartOffset(Kind.TIME, 1_795_219_200_000L));
+    void aTimeWithoutItsAtSignIsRejected() {
+        assertThatThrownBy(() -> find("1700000000000")).hasMessageContaining("looks like a time");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"x", "+", "-", "@", "@noon", "1.5", "+a"})
-    void whatIsNoOffsetIsToldSo(String text) {
-        assertThatThrownBy(() -> StartOffset.parse(text))
-                .hasMessageContaining("'" + text + "' is not an offset");
+    private static Map<TopicPartition, Long> find(String text) {
+        try (var consumer = new MockConsumer<byte[], byte[]>("earliest")) {
+            consumer.assign(Set.of(ORDERS));
+            consumer.updateBeginningOffsets(Map.of(ORDERS, 10L));
+            consumer.updateEndOffsets(Map.of(ORDERS, 20L));
+            return StartOffset.parse(text, new Cluster()).find(consumer, Set.of(ORDERS));
+        }
     }
 }

@@ -8,7 +8,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,6 +26,15 @@ public final class SecuredNode {
 
     /** Starts one whose only user is an administrator. */
     public static Standalone start(Path data) throws Exception {
+        return start(data, Map.of(), _ -> {});
+    }
+
+    /**
+     * @param preparation runs before authentication is enabled
+     */
+    public static Standalone start(
+            Path data, Map<String, String> moreSettings, Consumer<Standalone> preparation)
+            throws Exception {
         UpOptions open = Node.options(data);
         try (Standalone node = Standalone.start(open);
                 HttpClient client = HttpClient.newHttpClient()) {
@@ -49,17 +60,12 @@ public final class SecuredNode {
                                     .build(),
                             BodyHandlers.ofString());
             assertThat(made.statusCode()).as(made.body()).isEqualTo(204);
+            preparation.accept(node);
         }
-        return Standalone.start(
-                new UpOptions(
-                        data,
-                        0,
-                        0,
-                        open.host(),
-                        Map.of(
-                                "authorizer.class.name",
-                                "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-                                "super.users",
-                                "User:" + ADMIN)));
+        var settings = new HashMap<>(moreSettings);
+        settings.put(
+                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        settings.put("super.users", "User:" + ADMIN);
+        return Standalone.start(new UpOptions(data, 0, 0, open.host(), settings));
     }
 }

@@ -5,6 +5,7 @@ import io.taffrail.cli.bench.Load.Rate;
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Seconds;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,6 +39,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--seconds",
+            converter = Seconds.class,
             defaultValue = "10",
             description =
                     "How long to produce: half at full speed, and half one record at a"
@@ -88,6 +91,9 @@ public final class BenchCommand implements Callable<Integer> {
             var wanted =
                     new NewTopic(topic, Optional.of(partitions), Optional.ofNullable(replicas));
             if (dryRun) {
+                admin.createTopics(List.of(wanted), new CreateTopicsOptions().validateOnly(true))
+                        .all()
+                        .get();
                 say(null, null, null, 0);
                 return 0;
             }
@@ -145,6 +151,11 @@ public final class BenchCommand implements Callable<Integer> {
         Rate consumed = load.consume(produced.records());
         Latencies latencies = load.oneByOne(acks, halfNs);
         say(produced, consumed, latencies, copies);
+        if (consumed.records() < produced.records()) {
+            throw new CommandFailure(
+                    "Only %d of %d records were consumed within 30 s."
+                            .formatted(consumed.records(), produced.records()));
+        }
     }
 
     private void say(
@@ -174,9 +185,6 @@ public final class BenchCommand implements Callable<Integer> {
         print("consume", consumed);
         print("acknowledged", latencies.acknowledged());
         print("received", latencies.received());
-        if (consumed.records() < produced.records()) {
-            System.out.println("not all records were consumed within 30 s");
-        }
     }
 
     private static String copies(int copies) {

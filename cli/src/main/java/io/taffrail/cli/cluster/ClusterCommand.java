@@ -1,10 +1,13 @@
 package io.taffrail.cli.cluster;
 
 import io.taffrail.cli.cluster.NodeProcess.State;
+import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.gateway.EventsCommand;
 import io.taffrail.cli.gateway.HealthCommand;
 import io.taffrail.cli.gateway.InfoCommand;
+import io.taffrail.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,10 +15,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /**
  * {@code taffrail cluster up|status|kill|stop|start|pause|resume|restart|down}, for a cluster on
@@ -28,6 +36,8 @@ import picocli.CommandLine.Parameters;
                         + " multi-process cluster on this machine.",
         subcommands = {InfoCommand.class, HealthCommand.class, EventsCommand.class})
 public final class ClusterCommand {
+
+    @Spec private CommandSpec spec = CommandSpec.create();
 
     /** The folder of the cluster; mixed into every subcommand. */
     static final class In {
@@ -83,6 +93,18 @@ public final class ClusterCommand {
             throws IOException, InterruptedException {
         var wanted = new Layout(controllers, brokers, gateways, kafkaPort, httpPort, portBase);
         LocalCluster cluster = LocalCluster.openOrCreate(in.directory, wanted);
+        Properties actual = cluster.layout().toProperties();
+        wanted.toProperties()
+                .forEach((name, value) -> {
+                    if (Objects.requireNonNull(spec.subcommands().get("up"))
+                                    .getParseResult()
+                                    .hasMatchedOption("--" + name)
+                            && !value.equals(actual.get(name))) {
+                        throw new CommandFailure(
+                                "The cluster in %s was created with --%s %s, which cannot be changed to %s. Omit the option, or use another --data directory."
+                                        .formatted(in.directory, name, actual.get(name), value));
+                    }
+                });
         cluster.start(cluster.nodes(), as.isJson() ? System.err::println : System.out::println);
         if (as.isJson()) {
             Output.json(
@@ -146,18 +168,18 @@ public final class ClusterCommand {
     }
 
     @Command(name = "kill", description = "Kill nodes (SIGKILL).", mixinStandardHelpOptions = true)
-    int kill(@Mixin In in, @Parameters(arity = "1..*") List<String> names)
+    int kill(@Mixin In in, @Mixin Planned planned, @Parameters(arity = "1..*") List<String> names)
             throws IOException, InterruptedException {
-        return signal(in, names, "KILL");
+        return confirm(in, planned, "kill", names) ? signal(in, names, "KILL") : 0;
     }
 
     @Command(
             name = "pause",
             description = "Pause nodes (SIGSTOP) to simulate a frozen machine.",
             mixinStandardHelpOptions = true)
-    int pause(@Mixin In in, @Parameters(arity = "1..*") List<String> names)
+    int pause(@Mixin In in, @Mixin Planned planned, @Parameters(arity = "1..*") List<String> names)
             throws IOException, InterruptedException {
-        return signal(in, names, "STOP");
+        return confirm(in, planned, "pause", names) ? signal(in, names, "STOP") : 0;
     }
 
     @Command(
@@ -167,6 +189,33 @@ public final class ClusterCommand {
     int resume(@Mixin In in, @Parameters(arity = "1..*") List<String> names)
             throws IOException, InterruptedException {
         return signal(in, names, "CONT");
+    }
+
+    /**
+     * Checks all names before any node is signalled.
+     *
+     * @param names null for all nodes
+     * @return whether to apply the action
+     */
+    private static boolean confirm(
+            In in, Planned planned, String action, @Nullable List<String> names)
+            throws IOException {
+        LocalCluster cluster = LocalCluster.open(in.directory);
+        List<NodeProcess> nodes =
+                names == null ? cluster.nodes() : names.stream().map(cluster::node).toList();
+        List<Map<String, @Nullable Object>> targets = new ArrayList<>();
+        for (NodeProcess each : nodes) {
+            Long pid = each.handle().map(ProcessHandle::pid).orElse(null);
+            if (pid == null && List.of("kill", "pause").contains(action)) {
+                throw new CommandFailure(each.node().name() + " is not running");
+            }
+            targets.add(Plan.target("node", each.node().name(), "pid", pid));
+        }
+        boolean isApplied = planned.confirm(new Plan(action + "_nodes", targets));
+        if (!isApplied) {
+            nodes.forEach(each -> System.out.println("would " + action + " " + each.node().name()));
+        }
+        return isApplied;
     }
 
     private static int signal(In in, List<String> names, String signal)
@@ -182,11 +231,13 @@ public final class ClusterCommand {
             name = "stop",
             description = "Shut down nodes gracefully (SIGTERM), and wait until they exit.",
             mixinStandardHelpOptions = true)
-    int stop(@Mixin In in, @Parameters(arity = "1..*") List<String> names)
+    int stop(@Mixin In in, @Mixin Planned planned, @Parameters(arity = "1..*") List<String> names)
             throws IOException, InterruptedException {
-        LocalCluster cluster = LocalCluster.open(in.directory);
-        for (String name : names) {
-            cluster.node(name).stop();
+        if (confirm(in, planned, "stop", names)) {
+            LocalCluster cluster = LocalCluster.open(in.directory);
+            for (String name : names) {
+                cluster.node(name).stop();
+            }
         }
         return 0;
     }
@@ -206,8 +257,10 @@ public final class ClusterCommand {
             name = "restart",
             description = "Perform a rolling restart of all nodes.",
             mixinStandardHelpOptions = true)
-    int restart(@Mixin In in) throws IOException, InterruptedException {
-        LocalCluster.open(in.directory).restart(System.out::println);
+    int restart(@Mixin In in, @Mixin Planned planned) throws IOException, InterruptedException {
+        if (confirm(in, planned, "restart", null)) {
+            LocalCluster.open(in.directory).restart(System.out::println);
+        }
         return 0;
     }
 
@@ -215,8 +268,10 @@ public final class ClusterCommand {
             name = "down",
             description = "Stop all nodes and keep their data.",
             mixinStandardHelpOptions = true)
-    int down(@Mixin In in) throws IOException, InterruptedException {
-        LocalCluster.open(in.directory).stop();
+    int down(@Mixin In in, @Mixin Planned planned) throws IOException, InterruptedException {
+        if (confirm(in, planned, "stop", null)) {
+            LocalCluster.open(in.directory).stop();
+        }
         return 0;
     }
 }

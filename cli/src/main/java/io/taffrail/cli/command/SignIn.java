@@ -34,12 +34,15 @@ public final class SignIn {
     /** Where {@code taffrail secure} writes it, for the folder that a node has by default. */
     private static final Path USUAL = Path.of("data", "clients", "client.properties");
 
-    private static final SignIn NONE = new SignIn(new Properties());
+    private static final SignIn NONE = new SignIn(new Properties(), false);
     private static SignIn present = NONE;
 
     private final Properties settings;
 
-    private SignIn(Properties settings) {
+    private final boolean isFromOption;
+
+    private SignIn(Properties settings, boolean isFromOption) {
+        this.isFromOption = isFromOption;
         this.settings = settings;
     }
 
@@ -57,13 +60,13 @@ public final class SignIn {
                                         .filter(name -> !name.isBlank())
                                         .map(Path::of))
                         .or(() -> Optional.of(USUAL).filter(Files::isReadable));
-        present = file.map(SignIn::of).orElse(NONE);
+        present = file.map(path -> new SignIn(load(path), named.isPresent())).orElse(NONE);
     }
 
     /**
      * @throws CommandFailure when it cannot be read
      */
-    static SignIn of(Path file) {
+    private static Properties load(Path file) {
         var settings = new Properties();
         try (Reader in = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
             settings.load(in);
@@ -72,7 +75,11 @@ public final class SignIn {
                     "Cannot read the client configuration %s (%s). Check %s and %s."
                             .formatted(file, e, OPTION, VARIABLE));
         }
-        return new SignIn(settings);
+        return settings;
+    }
+
+    boolean isFromOption() {
+        return isFromOption;
     }
 
     /** As Kafka's clients take them; empty without a file. */

@@ -1,5 +1,6 @@
 package io.taffrail.cli.connector;
 
+import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.SignIn;
 import java.io.Console;
@@ -15,6 +16,7 @@ import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The REST address of a worker of Kafka Connect; mixed into every command that asks one. */
 public final class ConnectClient {
 
+    private static final String DEFAULT_URL = "http://localhost:8083";
     private static final String USER_VARIABLE = "TAFFRAIL_CONNECT_USER";
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
@@ -46,11 +49,13 @@ public final class ConnectClient {
     @Option(
             names = "--connect",
             paramLabel = "URL",
-            defaultValue = "${env:TAFFRAIL_CONNECT:-http://localhost:8083}",
+            defaultValue = "${env:TAFFRAIL_CONNECT}",
             description =
                     "The URL of a Kafka Connect worker (default: $TAFFRAIL_CONNECT, or"
-                            + " ${DEFAULT-VALUE}).")
-    private String url = "";
+                            + " "
+                            + DEFAULT_URL
+                            + " if it belongs to the same cluster).")
+    private @Nullable String url;
 
     @Option(
             names = "--connect-user",
@@ -62,7 +67,25 @@ public final class ConnectClient {
     private @Nullable String user;
 
     String url() {
-        return url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
+        return Objects.requireNonNullElse(url, DEFAULT_URL).replaceFirst("/$", "");
+    }
+
+    /** Uses the default worker only if it does not belong to another cluster than the named one. */
+    private void resolveUrl() throws InterruptedException {
+        if (url != null && !url.isBlank()) {
+            return;
+        }
+        url = DEFAULT_URL;
+        var cluster = new Cluster();
+        if (cluster.isNamed()
+                && !get("/").path("kafka_cluster_id").asString("").equals(cluster.id())) {
+            throw new CommandFailure(
+                    "The Kafka Connect worker at "
+                            + DEFAULT_URL
+                            + " does not belong to the cluster at "
+                            + cluster.brokers()
+                            + ". Specify a worker with --connect or TAFFRAIL_CONNECT.");
+        }
     }
 
     /**
@@ -90,7 +113,9 @@ public final class ConnectClient {
         return answer(patiently(request(method, path, body)));
     }
 
-    private HttpRequest request(String method, String path, @Nullable Object body) {
+    private HttpRequest request(String method, String path, @Nullable Object body)
+            throws InterruptedException {
+        resolveUrl();
         HttpRequest.Builder request;
         try {
             request = HttpRequest.newBuilder(URI.create(url() + path));

@@ -1,6 +1,8 @@
 package io.taffrail.cli.connector;
 
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.Shell;
 import io.taffrail.cli.connector.InstalledPlugins.Plugin;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,9 +20,6 @@ import picocli.CommandLine.Parameters;
         description = "List, create, describe, pause, restart and delete Kafka Connect connectors.",
         subcommands = {DescribeCommand.class, CreateCommand.class, RestartCommand.class})
 public final class ConnectorCommand {
-
-    private static final String TRIED =
-            "Check the names and show what would happen without changing anything.";
 
     @Command(
             name = "list",
@@ -59,7 +58,7 @@ public final class ConnectorCommand {
             // Beside the list, which may go into a pipe.
             System.err.println(
                     "Run `taffrail connector describe "
-                            + failed.getFirst()
+                            + Shell.quote(failed.getFirst())
                             + "` to see the cause of the failure.");
         }
         return failed.isEmpty() ? 0 : 1;
@@ -105,9 +104,10 @@ public final class ConnectorCommand {
             @Mixin ConnectClient connect,
             @Mixin Output as,
             @Parameters(paramLabel = "NAME", arity = "1..*") List<String> names,
-            @Option(names = "--dry-run", description = TRIED) boolean dryRun)
+            @Mixin Planned planned)
             throws InterruptedException {
-        return change(connect, as, names, dryRun, new Change("PUT", "/pause", "pause", "paused"));
+
+        return change(connect, as, names, planned, new Change("PUT", "/pause", "pause", "paused"));
     }
 
     @Command(
@@ -118,10 +118,11 @@ public final class ConnectorCommand {
             @Mixin ConnectClient connect,
             @Mixin Output as,
             @Parameters(paramLabel = "NAME", arity = "1..*") List<String> names,
-            @Option(names = "--dry-run", description = TRIED) boolean dryRun)
+            @Mixin Planned planned)
             throws InterruptedException {
+
         return change(
-                connect, as, names, dryRun, new Change("PUT", "/resume", "resume", "resumed"));
+                connect, as, names, planned, new Change("PUT", "/resume", "resume", "resumed"));
     }
 
     @Command(
@@ -133,9 +134,10 @@ public final class ConnectorCommand {
             @Mixin ConnectClient connect,
             @Mixin Output as,
             @Parameters(paramLabel = "NAME", arity = "1..*") List<String> names,
-            @Option(names = "--dry-run", description = TRIED) boolean dryRun)
+            @Mixin Planned planned)
             throws InterruptedException {
-        return change(connect, as, names, dryRun, new Change("PUT", "/stop", "stop", "stopped"));
+
+        return change(connect, as, names, planned, new Change("PUT", "/stop", "stop", "stopped"));
     }
 
     @Command(
@@ -148,9 +150,10 @@ public final class ConnectorCommand {
             @Mixin ConnectClient connect,
             @Mixin Output as,
             @Parameters(paramLabel = "NAME", arity = "1..*") List<String> names,
-            @Option(names = "--dry-run", description = TRIED) boolean dryRun)
+            @Mixin Planned planned)
             throws InterruptedException {
-        return change(connect, as, names, dryRun, new Change("DELETE", "", "delete", "deleted"));
+
+        return change(connect, as, names, planned, new Change("DELETE", "", "delete", "deleted"));
     }
 
     /**
@@ -159,13 +162,14 @@ public final class ConnectorCommand {
     private record Change(String method, String path, String planned, String done) {}
 
     private static int change(
-            ConnectClient connect, Output as, List<String> names, boolean dryRun, Change change)
+            ConnectClient connect, Output as, List<String> names, Planned planned, Change change)
             throws InterruptedException {
         var connectors = new Connectors(connect);
         // All names are checked before the first one is changed.
         for (String name : names) {
             connectors.status(name);
         }
+        boolean dryRun = !planned.confirm(connectors.plan(change.planned(), names));
         for (String name : names) {
             if (!dryRun) {
                 connect.send(change.method(), Connectors.path(name) + change.path(), null);
@@ -175,7 +179,7 @@ public final class ConnectorCommand {
                 json.put("connector", name);
                 json.put("change", change.planned());
                 json.put("dry_run", dryRun);
-                Output.json(System.out, json);
+                Output.json(System.out, planned.json(json));
             } else {
                 System.out.println(
                         (dryRun ? "would " + change.planned() : change.done()) + " " + name);

@@ -1,7 +1,8 @@
 package io.taffrail.cli.connector;
 
 import io.taffrail.cli.command.CommandFailure;
-import io.taffrail.cli.gateway.GatewayClient;
+import io.taffrail.cli.command.GatewayClient;
+import io.taffrail.plan.Plan;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -130,6 +131,20 @@ final class Connectors {
                 "POST",
                 "/connectors",
                 Map.of("name", name, "config", config, "initial_state", state));
+    }
+
+    /** The configurations are part of the plan's id, so that a replaced connector is detected. */
+    Plan plan(String change, List<String> names) throws InterruptedException {
+        List<@Nullable Map<String, String>> configs = new ArrayList<>();
+        for (String name : names) {
+            configs.add(config(name));
+        }
+        return new Plan(
+                "change_connector",
+                names.stream()
+                        .map(name -> Plan.target("connector", name, "change", change))
+                        .toList(),
+                connect.url() + configs);
     }
 
     static String path(String name) {

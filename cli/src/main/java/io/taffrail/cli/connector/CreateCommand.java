@@ -2,7 +2,9 @@ package io.taffrail.cli.connector;
 
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.connector.Connectors.Review;
+import io.taffrail.plan.Plan;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -53,10 +55,7 @@ final class CreateCommand implements Callable<Integer> {
             description = "The connector's name, which overrides the name in the file.")
     private @Nullable String name;
 
-    @Option(
-            names = "--dry-run",
-            description = "Validate the configuration and show the changes without applying them.")
-    private boolean dryRun;
+    @Mixin private Planned planned = new Planned();
 
     /**
      * @param before null for a setting that is new
@@ -80,9 +79,15 @@ final class CreateCommand implements Callable<Integer> {
         }
         Map<String, String> before = connectors.config(connector);
         List<Change> changes = changes(before == null ? Map.of() : before, config, review.hidden());
-        if (!dryRun && before == null && file.initialState() != null) {
+        boolean isApplied =
+                planned.confirm(
+                        new Plan(
+                                "configure_connector",
+                                List.of(Plan.target("connector", connector)),
+                                before + "\n" + config));
+        if (isApplied && before == null && file.initialState() != null) {
             connectors.create(connector, config, file.initialState());
-        } else if (!dryRun && !changes.isEmpty()) {
+        } else if (isApplied && !changes.isEmpty()) {
             connectors.save(connector, config);
         }
         tell(connector, before == null, changes);
@@ -111,7 +116,7 @@ final class CreateCommand implements Callable<Integer> {
             var json = new LinkedHashMap<String, Object>();
             json.put("connector", connector);
             json.put("errors", errors);
-            json.put("dry_run", dryRun);
+            json.put("dry_run", planned.isDryRun());
             Output.json(System.out, json);
             return;
         }
@@ -148,8 +153,8 @@ final class CreateCommand implements Callable<Integer> {
             json.put("connector", connector);
             json.put("new", isNew);
             json.put("changes", changes.stream().map(CreateCommand::json).toList());
-            json.put("dry_run", dryRun);
-            Output.json(System.out, json);
+            json.put("dry_run", planned.isDryRun());
+            Output.json(System.out, planned.json(json));
             return;
         }
         if (changes.isEmpty()) {
@@ -169,8 +174,8 @@ final class CreateCommand implements Callable<Integer> {
                             .toList());
         }
         String done = isNew ? "created " : "changed ";
-        String planned = isNew ? "would create " : "would change ";
-        System.out.println((dryRun ? planned : done) + connector);
+        String intended = isNew ? "would create " : "would change ";
+        System.out.println((planned.isDryRun() ? intended : done) + connector);
     }
 
     private static Map<String, @Nullable Object> json(Change change) {

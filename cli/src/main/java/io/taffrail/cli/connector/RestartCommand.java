@@ -2,6 +2,7 @@ package io.taffrail.cli.connector;
 
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.connector.ConnectorStatus.Part;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,10 +32,7 @@ final class RestartCommand implements Callable<Integer> {
     @Option(names = "--task", paramLabel = "N", description = "Restart only this task.")
     private @Nullable Integer task;
 
-    @Option(
-            names = "--dry-run",
-            description = "Show what would be restarted without restarting it.")
-    private boolean dryRun;
+    @Mixin private Planned planned = new Planned();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -43,21 +41,24 @@ final class RestartCommand implements Callable<Integer> {
         }
         List<String> chosen =
                 chosen(new Connectors(connect).status(name)).stream().map(Part::name).toList();
-        if (!dryRun && !chosen.isEmpty()) {
+        if (planned.confirm(new Connectors(connect).plan("restart " + chosen, List.of(name)))
+                && !chosen.isEmpty()) {
             connect.send("POST", Connectors.path(name) + way(), null);
         }
         if (as.isJson()) {
             var json = new LinkedHashMap<String, Object>();
             json.put("connector", name);
             json.put("restarted", chosen);
-            json.put("dry_run", dryRun);
-            Output.json(System.out, json);
+            json.put("dry_run", planned.isDryRun());
+            Output.json(System.out, planned.json(json));
         } else if (chosen.isEmpty()) {
             System.out.println(name + " has no failures to restart");
         } else {
             System.out.printf(
                     "%s %s: %s%n",
-                    dryRun ? "would restart" : "restarted", name, String.join(", ", chosen));
+                    planned.isDryRun() ? "would restart" : "restarted",
+                    name,
+                    String.join(", ", chosen));
         }
         return 0;
     }

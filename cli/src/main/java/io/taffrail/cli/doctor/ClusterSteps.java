@@ -1,7 +1,7 @@
 package io.taffrail.cli.doctor;
 
 import io.taffrail.cli.command.CommandFailure;
-import io.taffrail.cli.gateway.GatewayClient;
+import io.taffrail.cli.command.GatewayClient;
 import java.io.IOException;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;

@@ -1,8 +1,8 @@
 package io.taffrail.cli.doctor;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.SignIn;
-import io.taffrail.cli.gateway.GatewayClient;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.UnknownHostException;

@@ -1,9 +1,9 @@
 package io.taffrail.cli.doctor;
 
 import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.doctor.StepResult.Outcome;
-import io.taffrail.cli.gateway.GatewayClient;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 public final class DoctorCommand implements Callable<Integer> {
 
     @Mixin private Cluster on = new Cluster();
-    @Mixin private GatewayClient gateway = new GatewayClient();
+    private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
 
     @Option(

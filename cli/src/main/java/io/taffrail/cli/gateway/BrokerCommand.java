@@ -1,6 +1,9 @@
 package io.taffrail.cli.gateway;
 
+import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Planned;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +24,8 @@ public final class BrokerCommand {
             description =
                     "List brokers with their state, leader and replica counts, and disk usage.",
             mixinStandardHelpOptions = true)
-    int list(@Mixin GatewayClient gateway, @Mixin Output as) throws InterruptedException {
+    int list(@Mixin Cluster on, @Mixin Output as) throws InterruptedException {
+        GatewayClient gateway = on.gateway();
         List<Map<String, @Nullable Object>> brokers = new ArrayList<>();
         gateway.get("/ui/v1/nodes")
                 .path("brokers")
@@ -73,7 +77,7 @@ public final class BrokerCommand {
                     "Move partition leadership off a broker until the drain is ended with --end.",
             mixinStandardHelpOptions = true)
     int drain(
-            @Mixin GatewayClient gateway,
+            @Mixin Cluster on,
             @Mixin Output as,
             @Parameters(paramLabel = "BROKER") int id,
             @Option(
@@ -81,21 +85,14 @@ public final class BrokerCommand {
                             description =
                                     "End the drain, so that the broker can become a leader again.")
                     boolean end,
-            @Option(
-                            names = "--dry-run",
-                            description =
-                                    "Show how many partitions the broker leads without changing anything.")
-                    boolean dryRun)
+            @Mixin Planned planned)
             throws InterruptedException {
+        boolean dryRun = planned.isDryRun();
+        GatewayClient gateway = on.gateway();
         String path = gateway.clusterPath() + "/brokers/" + id + "/drain";
         JsonNode before = gateway.get(path);
-        JsonNode now = before;
-        if (!dryRun && end) {
-            gateway.delete(path);
-            now = gateway.get(path);
-        } else if (!dryRun) {
-            now = gateway.post(path);
-        }
+        gateway.send(planned, end ? "DELETE" : "POST", "brokers/" + id + "/drain", null);
+        JsonNode now = dryRun ? before : gateway.get(path);
         int ledBefore = before.path("leaders_count").asInt(0);
         int ledNow = now.path("leaders_count").asInt(0);
         if (as.isJson()) {
@@ -107,7 +104,7 @@ public final class BrokerCommand {
             json.put("leaders", ledNow);
             json.put("replicas", now.path("replicas_count").asInt(0));
             json.put("dry_run", dryRun);
-            Output.json(System.out, json);
+            Output.json(System.out, planned.json(json));
         } else {
             System.out.println(sentence(id, end, dryRun, ledBefore, ledNow));
         }
@@ -116,8 +113,8 @@ public final class BrokerCommand {
 
     private static String sentence(int id, boolean end, boolean dryRun, int ledBefore, int ledNow) {
         if (end) {
-            return "%2$s the drain of broker %1$d, which leads %3$d partitions"
-                    .formatted(id, dryRun ? "would end" : "ended", ledNow);
+            return "%s the drain of broker %d, which leads %d partitions"
+                    .formatted(dryRun ? "would end" : "ended", id, ledNow);
         }
         if (dryRun) {
             return "would drain broker %d, which leads %d partitions".formatted(id, ledBefore);

@@ -1,5 +1,7 @@
 package io.taffrail.cli.gateway;
 
+import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -29,9 +31,10 @@ import tools.jackson.databind.JsonNode;
 public final class EventsCommand implements Callable<Integer> {
 
     private static final long FOLLOW_EVERY_MS = 1_000;
-    private static final int PAGE = 1_000;
+    private static final int PAGE = 100;
 
-    @Mixin private GatewayClient gateway = new GatewayClient();
+    @Mixin private Cluster on = new Cluster();
+    private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
 
     @Option(
@@ -63,32 +66,46 @@ public final class EventsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         long lastIndex = -1;
-        for (JsonNode event : newest(count)) {
+        for (JsonNode event : page(count, Long.MAX_VALUE).reversed()) {
             print(event);
             lastIndex = index(event);
         }
         // The latch is never counted down: the wait ends with the time or an interruption.
         var ended = new CountDownLatch(1);
-        while (follow && !ended.await(FOLLOW_EVERY_MS, TimeUnit.MILLISECONDS)) {
-            for (JsonNode event : newest(PAGE)) {
-                if (index(event) > lastIndex) {
-                    print(event);
-                    lastIndex = index(event);
-                }
+        while (follow
+                && !System.out.checkError()
+                && !ended.await(FOLLOW_EVERY_MS, TimeUnit.MILLISECONDS)) {
+            for (JsonNode event : after(lastIndex)) {
+                print(event);
+                lastIndex = index(event);
             }
         }
         return 0;
     }
 
-    /** The oldest of them first. */
-    private List<JsonNode> newest(int many) throws InterruptedException {
+    /** All later events, oldest first, however many there are. */
+    private List<JsonNode> after(long lastIndex) throws InterruptedException {
+        List<JsonNode> events = new ArrayList<>();
+        List<JsonNode> newer;
+        do {
+            newer =
+                    page(PAGE, events.isEmpty() ? Long.MAX_VALUE : index(events.getLast())).stream()
+                            .filter(event -> index(event) > lastIndex)
+                            .toList();
+            events.addAll(newer);
+        } while (newer.size() == PAGE);
+        return events.reversed();
+    }
+
+    /** The newest events before that index, newest first. */
+    private List<JsonNode> page(int many, long before) throws InterruptedException {
         List<JsonNode> events = new ArrayList<>();
         gateway.get(
-                        "/ui/v1/events?limit=%d&type=%s&q=%s"
-                                .formatted(many, encoded(type), encoded(query)))
+                        "/ui/v1/events?limit=%d&type=%s&q=%s&before=%d"
+                                .formatted(many, encoded(type), encoded(query), before))
                 .path("items")
                 .forEach(events::add);
-        return events.reversed();
+        return events;
     }
 
     private void print(JsonNode event) {

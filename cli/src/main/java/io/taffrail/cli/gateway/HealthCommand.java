@@ -1,5 +1,7 @@
 package io.taffrail.cli.gateway;
 
+import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +22,8 @@ public final class HealthCommand implements Callable<Integer> {
     private static final String OK = "ok";
     private static final String BAD = "bad";
 
-    @Mixin private GatewayClient gateway = new GatewayClient();
+    @Mixin private Cluster on = new Cluster();
+    private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
 
     @Option(

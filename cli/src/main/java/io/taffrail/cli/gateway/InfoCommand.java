@@ -1,5 +1,7 @@
 package io.taffrail.cli.gateway;
 
+import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,7 +20,8 @@ import tools.jackson.databind.JsonNode;
         mixinStandardHelpOptions = true)
 public final class InfoCommand implements Callable<Integer> {
 
-    @Mixin private GatewayClient gateway = new GatewayClient();
+    @Mixin private Cluster on = new Cluster();
+    private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
 
     @Override

@@ -1,7 +1,10 @@
 package io.taffrail.cli.gateway;
 
+import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Planned;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +23,8 @@ public final class StrayCommand {
             name = "list",
             description = "List the log directories on brokers that belong to no replica.",
             mixinStandardHelpOptions = true)
-    int list(@Mixin GatewayClient gateway, @Mixin Output as) throws InterruptedException {
+    int list(@Mixin Cluster on, @Mixin Output as) throws InterruptedException {
+        GatewayClient gateway = on.gateway();
         JsonNode list = gateway.send("GET", gateway.clusterPath() + "/stray-logs", null);
         List<JsonNode> logs = list.path("data").valueStream().toList();
         if (as.isJson()) {
@@ -49,7 +53,7 @@ public final class StrayCommand {
                             + " if it does not exist.",
             mixinStandardHelpOptions = true)
     int adopt(
-            @Mixin GatewayClient gateway,
+            @Mixin Cluster on,
             @Mixin Output as,
             @Parameters(index = "0", arity = "0..1", paramLabel = "BROKER")
                     @Nullable Integer broker,
@@ -67,17 +71,16 @@ public final class StrayCommand {
                                     "The target partition (default: the partition in the"
                                             + " directory's name).")
                     @Nullable Integer partition,
-            @Option(
-                            names = "--dry-run",
-                            description = "Show what would be adopted without adopting it.")
-                    boolean dryRun)
+            @Mixin Planned planned)
             throws InterruptedException {
+        boolean dryRun = planned.isDryRun();
+        GatewayClient gateway = on.gateway();
         var selection = new LinkedHashMap<String, @Nullable Object>();
         selection.put("broker_id", broker);
         selection.put("path", path);
         selection.put("topic_name", topic);
         selection.put("partition_id", partition);
-        JsonNode adoption = post(gateway, "adopt", dryRun, selection);
+        JsonNode adoption = gateway.send(planned, "POST", "stray-logs:adopt", selection);
         String name = adoption.path("topic_name").asString("");
         int created = adoption.path("created_partitions_count").asInt(0);
         if (created > 0 && !as.isJson()) {
@@ -98,7 +101,7 @@ public final class StrayCommand {
                 json.put("end_offset", log.path("log_end_offset"));
                 json.put("topic_created", created > 0);
                 json.put("dry_run", dryRun);
-                Output.json(System.out, json);
+                Output.json(System.out, planned.json(json));
             } else {
                 System.out.printf(
                         "%s %s on broker %s as %s-%s%s%n",
@@ -118,36 +121,31 @@ public final class StrayCommand {
             description = "Delete a stray log and its records.",
             mixinStandardHelpOptions = true)
     int remove(
-            @Mixin GatewayClient gateway,
+            @Mixin Cluster on,
             @Mixin Output as,
             @Parameters(index = "0", paramLabel = "BROKER") int broker,
             @Parameters(index = "1", paramLabel = "PATH") String path,
-            @Option(
-                            names = "--dry-run",
-                            description = "Show what would be deleted without deleting it.")
-                    boolean dryRun)
+            @Mixin Planned planned)
             throws InterruptedException {
+        boolean dryRun = planned.isDryRun();
+        GatewayClient gateway = on.gateway();
         JsonNode log =
-                post(gateway, "remove", dryRun, Map.of("broker_id", broker, "path", path))
+                gateway.send(
+                                planned,
+                                "POST",
+                                "stray-logs:remove",
+                                Map.of("broker_id", broker, "path", path))
                         .path("log");
         if (as.isJson()) {
             Map<String, Object> json = json(log);
             json.put("dry_run", dryRun);
-            Output.json(System.out, json);
+            Output.json(System.out, planned.json(json));
         } else {
             System.out.printf(
                     "%s %s on broker %d (%s)%n",
                     dryRun ? "would remove" : "removed", text(log, "path"), broker, size(log));
         }
         return 0;
-    }
-
-    private static JsonNode post(GatewayClient gateway, String action, boolean dryRun, Object body)
-            throws InterruptedException {
-        return gateway.send(
-                "POST",
-                gateway.clusterPath() + "/stray-logs:" + action + "?dry_run=" + dryRun,
-                body);
     }
 
     private static Map<String, Object> json(JsonNode log) {

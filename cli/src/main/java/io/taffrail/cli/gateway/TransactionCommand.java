@@ -1,7 +1,10 @@
 package io.taffrail.cli.gateway;
 
+import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Planned;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,7 +29,7 @@ public final class TransactionCommand {
                             + " transactions in a topic.",
             mixinStandardHelpOptions = true)
     int list(
-            @Mixin GatewayClient gateway,
+            @Mixin Cluster on,
             @Mixin Output as,
             @Option(
                             names = "--state",
@@ -57,6 +60,7 @@ public final class TransactionCommand {
                                             + " tracks.")
                     @Nullable String topic)
             throws InterruptedException {
+        GatewayClient gateway = on.gateway();
         if (topic != null) {
             if (state != null || olderThan != null || id != null) {
                 throw new CommandFailure(
@@ -191,11 +195,9 @@ public final class TransactionCommand {
             name = "describe",
             description = "Show a transaction's producer, state, age, timeout and partitions.",
             mixinStandardHelpOptions = true)
-    int describe(
-            @Mixin GatewayClient gateway,
-            @Mixin Output as,
-            @Parameters(paramLabel = "ID") String id)
+    int describe(@Mixin Cluster on, @Mixin Output as, @Parameters(paramLabel = "ID") String id)
             throws InterruptedException {
+        GatewayClient gateway = on.gateway();
         JsonNode found = gateway.get(pathOf(gateway, id));
         List<JsonNode> partitions = new ArrayList<>();
         found.path("partitions").forEach(partitions::add);
@@ -242,7 +244,7 @@ public final class TransactionCommand {
                             + " transaction in a partition.",
             mixinStandardHelpOptions = true)
     int abort(
-            @Mixin GatewayClient gateway,
+            @Mixin Cluster on,
             @Mixin Output as,
             @Parameters(paramLabel = "ID", arity = "0..1") @Nullable String id,
             @Option(names = "--topic", description = "The topic of a hanging transaction.")
@@ -253,11 +255,10 @@ public final class TransactionCommand {
                     @Nullable Integer partition,
             @Option(names = "--producer", description = "The producer id of a hanging transaction.")
                     @Nullable Long producer,
-            @Option(
-                            names = "--dry-run",
-                            description = "Show what would be aborted without aborting it.")
-                    boolean dryRun)
+            @Mixin Planned planned)
             throws InterruptedException {
+        boolean dryRun = planned.isDryRun();
+        GatewayClient gateway = on.gateway();
         boolean isHanging = topic != null && partition != null && producer != null;
         boolean isNamed = id != null && topic == null && partition == null && producer == null;
         if (!isHanging && !isNamed || isHanging && id != null) {
@@ -275,11 +276,17 @@ public final class TransactionCommand {
                                 + "-"
                                 + partition
                         : "the transaction of " + id;
-        if (isHanging) {
-            abortIn(gateway, String.valueOf(topic), partition, producer, what, dryRun);
-        } else {
-            abortOf(gateway, String.valueOf(id), dryRun);
-        }
+        gateway.send(
+                planned,
+                "DELETE",
+                isHanging
+                        ? "topics/%s/partitions/%d/transactions/%d"
+                                .formatted(
+                                        GatewayClient.encoded(String.valueOf(topic)),
+                                        partition,
+                                        producer)
+                        : "transactions/" + GatewayClient.encoded(String.valueOf(id)),
+                null);
         if (as.isJson()) {
             var json = new LinkedHashMap<String, @Nullable Object>();
             json.put("id", id);
@@ -287,57 +294,10 @@ public final class TransactionCommand {
             json.put("partition", partition);
             json.put("producer_id", producer);
             json.put("dry_run", dryRun);
-            Output.json(System.out, json);
+            Output.json(System.out, planned.json(json));
         } else {
             System.out.println((dryRun ? "would abort " : "aborted ") + what);
         }
         return 0;
-    }
-
-    private static void abortOf(GatewayClient gateway, String id, boolean dryRun)
-            throws InterruptedException {
-        String path = pathOf(gateway, id);
-        if (!dryRun) {
-            gateway.delete(path);
-            return;
-        }
-        JsonNode found = gateway.get(path);
-        if (!found.path("age_ms").isNumber()) {
-            throw new CommandFailure(
-                    "Transactional id "
-                            + id
-                            + " has no open transaction. The state of its last transaction is "
-                            + state(found)
-                            + ".");
-        }
-    }
-
-    private static void abortIn(
-            GatewayClient gateway,
-            String topic,
-            @Nullable Integer partition,
-            @Nullable Long producer,
-            String what,
-            boolean dryRun)
-            throws InterruptedException {
-        String path =
-                gateway.clusterPath()
-                        + "/topics/"
-                        + GatewayClient.encoded(topic)
-                        + "/partitions/"
-                        + partition
-                        + "/transactions";
-        if (!dryRun) {
-            gateway.delete(path + "/" + producer);
-            return;
-        }
-        for (JsonNode open : gateway.get(path).path("data")) {
-            boolean isIt = open.path("producer_id").asString("").equals(String.valueOf(producer));
-            if (isIt && open.path("is_hanging").asBoolean(false)) {
-                return;
-            }
-        }
-        throw new CommandFailure(
-                "Cannot abort " + what + ": it is not hanging, or has already ended.");
     }
 }

@@ -1,8 +1,10 @@
 package io.taffrail.cli.registry;
 
+import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.gateway.GatewayClient;
+import io.taffrail.cli.command.Planned;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +13,6 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code taffrail schema config}: what a new version must be able to do. */
@@ -39,7 +40,8 @@ final class ConfigCommand implements Callable<Integer> {
                     "FULL",
                     "FULL_TRANSITIVE");
 
-    @Mixin private GatewayClient gateway = new GatewayClient();
+    @Mixin private Cluster on = new Cluster();
+    private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
 
     @Parameters(
@@ -51,8 +53,7 @@ final class ConfigCommand implements Callable<Integer> {
                             + " subject sets the registry's default.")
     private List<String> words = new ArrayList<>();
 
-    @Option(names = "--dry-run", description = "Show the change without applying it.")
-    private boolean dryRun;
+    @Mixin private Planned planned = new Planned();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -71,11 +72,11 @@ final class ConfigCommand implements Callable<Integer> {
         }
         var registry = new RegistryClient(gateway);
         String before = registry.level(subject);
-        if (wanted != null && !dryRun) {
-            registry.setLevel(subject, wanted.equals(DEFAULT) ? null : wanted);
+        if (wanted != null) {
+            registry.setLevel(planned, subject, wanted.equals(DEFAULT) ? null : wanted);
         }
         String after =
-                wanted != null && dryRun
+                wanted != null && planned.isDryRun()
                         ? expected(registry, subject, wanted)
                         : registry.level(subject);
         if (as.isJson()) {
@@ -83,8 +84,8 @@ final class ConfigCommand implements Callable<Integer> {
             json.put("subject", subject);
             json.put("compatibility", after);
             json.put("before", before);
-            json.put("dry_run", dryRun);
-            Output.json(System.out, json);
+            json.put("dry_run", planned.isDryRun());
+            Output.json(System.out, planned.json(json));
         } else {
             String of = subject == null ? "default" : subject;
             System.out.println(of + ": " + (wanted == null ? before : change(before, after)));
@@ -105,6 +106,9 @@ final class ConfigCommand implements Callable<Integer> {
     }
 
     private String change(String before, String after) {
-        return (dryRun ? "would change from " : "changed from ") + before + " to " + after;
+        return (planned.isDryRun() ? "would change from " : "changed from ")
+                + before
+                + " to "
+                + after;
     }
 }

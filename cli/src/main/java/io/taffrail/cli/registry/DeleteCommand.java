@@ -1,8 +1,10 @@
 package io.taffrail.cli.registry;
 
+import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.gateway.GatewayClient;
+import io.taffrail.cli.command.Planned;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -24,7 +26,8 @@ import tools.jackson.databind.JsonNode;
 final class DeleteCommand implements Callable<Integer> {
 
     @Mixin HelpOption help = new HelpOption();
-    @Mixin private GatewayClient gateway = new GatewayClient();
+    @Mixin private Cluster on = new Cluster();
+    private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
 
     @Parameters(paramLabel = "SUBJECT")
@@ -41,8 +44,7 @@ final class DeleteCommand implements Callable<Integer> {
             description = "Permanently delete a subject or version that is already soft-deleted.")
     private boolean permanent;
 
-    @Option(names = "--dry-run", description = "Show what would be deleted without deleting it.")
-    private boolean dryRun;
+    @Mixin private Planned planned = new Planned();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -51,6 +53,7 @@ final class DeleteCommand implements Callable<Integer> {
         List<JsonNode> versions = chosen.stream().map(each -> each.path("version")).toList();
         List<JsonNode> ids = chosen.stream().map(each -> each.path("id")).toList();
         requireUnused(registry, versions);
+        registry.delete(planned, subject, version, permanent);
         String what = subject + " version " + RegistryClient.numbers(versions);
         if (!as.isJson()) {
             System.out.println(
@@ -63,20 +66,18 @@ final class DeleteCommand implements Callable<Integer> {
                                     + RegistryClient.numbers(ids)
                                     + " remain readable");
         }
-        if (!dryRun) {
-            registry.delete(subject, version, permanent);
-        }
+
         if (as.isJson()) {
             var json = new LinkedHashMap<String, Object>();
             json.put("subject", subject);
             json.put("versions", versions);
             json.put("ids", ids);
             json.put("permanent", permanent);
-            json.put("dry_run", dryRun);
-            Output.json(System.out, json);
+            json.put("dry_run", planned.isDryRun());
+            Output.json(System.out, planned.json(json));
         } else {
             System.out.println(
-                    (dryRun ? "would delete " : "deleted ")
+                    (planned.isDryRun() ? "would delete " : "deleted ")
                             + what
                             + (permanent ? " permanently" : ""));
         }

@@ -1,8 +1,9 @@
 package io.taffrail.cli.registry;
 
+import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.gateway.GatewayClient;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,7 +24,8 @@ import tools.jackson.databind.JsonNode;
 final class DescribeCommand implements Callable<Integer> {
 
     @Mixin HelpOption help = new HelpOption();
-    @Mixin private GatewayClient gateway = new GatewayClient();
+    @Mixin private Cluster on = new Cluster();
+    private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
 
     @Parameters(paramLabel = "SUBJECT")

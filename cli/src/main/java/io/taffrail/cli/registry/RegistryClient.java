@@ -1,7 +1,9 @@
 package io.taffrail.cli.registry;
 
 import io.taffrail.cli.command.CommandFailure;
-import io.taffrail.cli.gateway.GatewayClient;
+import io.taffrail.cli.command.GatewayClient;
+import io.taffrail.cli.command.Planned;
+import io.taffrail.plan.Plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -153,23 +155,25 @@ final class RegistryClient {
      * @param subject null for the registry
      * @param level null for the default
      */
-    void setLevel(@Nullable String subject, @Nullable String level) throws InterruptedException {
+    void setLevel(Planned planned, @Nullable String subject, @Nullable String level)
+            throws InterruptedException {
         String path = subject == null ? "/config" : configPath(subject);
-        if (level == null) {
-            // Without a setting of its own it has the default already.
-            gateway.lookUp("DELETE", path, null);
+        if (level != null) {
+            gateway.send(planned, "PUT", path, Map.of("compatibility", level));
+        } else if (subject == null || gateway.lookUp("GET", path, null).isPresent()) {
+            gateway.send(planned, "DELETE", path, null);
         } else {
-            gateway.send("PUT", path, Map.of("compatibility", level));
+            planned.confirm(new Plan("alter_schema_config", List.of()));
         }
     }
 
     /**
      * @param version null for all
      */
-    void delete(String subject, @Nullable Integer version, boolean isPermanent)
+    void delete(Planned planned, String subject, @Nullable Integer version, boolean isPermanent)
             throws InterruptedException {
         String path = subjectPath(subject) + (version == null ? "" : "/versions/" + version);
-        gateway.send("DELETE", path + "?permanent=" + isPermanent, null);
+        gateway.send(planned, "DELETE", path + "?permanent=" + isPermanent, null);
     }
 
     private static String subjectPath(String subject) {

@@ -1,8 +1,9 @@
 package io.taffrail.cli.registry;
 
+import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
-import io.taffrail.cli.gateway.GatewayClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,11 +33,12 @@ public final class SchemaCommand {
             description = "List subjects with their latest schema and compatibility level.",
             mixinStandardHelpOptions = true)
     int list(
-            @Mixin GatewayClient gateway,
+            @Mixin Cluster on,
             @Mixin Output as,
             @Option(names = "--deleted", description = "Include soft-deleted subjects.")
                     boolean deleted)
             throws InterruptedException {
+        GatewayClient gateway = on.gateway();
         List<JsonNode> subjects = new RegistryClient(gateway).subjects(deleted);
         if (as.isJson()) {
             Output.jsonLines(System.out, subjects.stream().map(SchemaCommand::json).toList());
@@ -88,8 +90,9 @@ public final class SchemaCommand {
                     "Check whether a schema can be registered. Prints the reasons and"
                             + " exits with status 1 if it would be rejected.",
             mixinStandardHelpOptions = true)
-    int check(@Mixin GatewayClient gateway, @Mixin Output as, @Mixin GivenSchema given)
+    int check(@Mixin Cluster on, @Mixin Output as, @Mixin GivenSchema given)
             throws IOException, InterruptedException {
+        GatewayClient gateway = on.gateway();
         Verdict verdict = Verdict.of(new RegistryClient(gateway), given.subject(), given.read());
         if (as.isJson()) {
             Output.json(System.out, verdict.json());
@@ -118,12 +121,13 @@ public final class SchemaCommand {
             description = "Register a schema as the next version of a subject.",
             mixinStandardHelpOptions = true)
     int register(
-            @Mixin GatewayClient gateway,
+            @Mixin Cluster on,
             @Mixin Output as,
             @Mixin GivenSchema given,
             @Option(names = "--dry-run", description = "Check the schema without registering it.")
                     boolean dryRun)
             throws IOException, InterruptedException {
+        GatewayClient gateway = on.gateway();
         var registry = new RegistryClient(gateway);
         Map<String, Object> schema = given.read();
         Verdict verdict = Verdict.of(registry, given.subject(), schema);
@@ -166,7 +170,7 @@ public final class SchemaCommand {
                     "Infer a schema from the latest records of a topic, without registering it.",
             mixinStandardHelpOptions = true)
     int infer(
-            @Mixin GatewayClient gateway,
+            @Mixin Cluster on,
             @Mixin Output as,
             @Parameters(paramLabel = "TOPIC") String topic,
             @Option(
@@ -176,6 +180,7 @@ public final class SchemaCommand {
                                     "The schema type (default: Avro, if the records allow it).")
                     @Nullable String type)
             throws InterruptedException {
+        GatewayClient gateway = on.gateway();
         String query = type == null ? "" : "?type=" + Language.named(type);
         JsonNode found =
                 gateway.get(

@@ -1,6 +1,7 @@
 package io.taffrail.cli.schema;
 
-import io.taffrail.cli.gateway.GatewayClient;
+import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.InvalidSchema;
 import io.taffrail.schema.format.ParsedSchema;
@@ -16,41 +17,41 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Asks a gateway for schemas, as any registry of Confluent's kind can be asked. Where no gateway
- * answers, or that of another cluster, there are none.
+ * Looks up schemas in the cluster's registry. A failed lookup is an error, never a missing schema.
  */
 public final class ClusterSchemas {
 
-    private final GatewayClient gateway;
-    private final Supplier<String> clusterId;
+    private final Cluster cluster;
     private final Map<Integer, Optional<ParsedSchema>> byId = new HashMap<>();
-    private @Nullable Boolean isOurs;
+    private boolean isWarned;
 
     /** A schema and the id that its records begin with. */
     public record Numbered(int id, ParsedSchema schema) {}
 
-    /**
-     * @param clusterId of the cluster whose records it is about
-     */
-    public ClusterSchemas(GatewayClient gateway, Supplier<String> clusterId) {
-        this.gateway = gateway;
-        this.clusterId = clusterId;
+    public ClusterSchemas(Cluster cluster) {
+        this.cluster = cluster;
     }
 
-    /** The schema with that id, if there is one. */
+    /** The schema with that id. Empty if there is none, or the cluster has no known gateway. */
     public Optional<ParsedSchema> byId(int id) {
-        return byId.computeIfAbsent(id, _ -> find("/schemas/ids/" + id).flatMap(this::parse));
+        if (cluster.findGateway().isEmpty()) {
+            if (!isWarned) {
+                isWarned = true;
+                System.err.println(
+                        "taffrail: Records with a schema id are not decoded, because no gateway was found. Specify one with --http.");
+            }
+            return Optional.empty();
+        }
+        return byId.computeIfAbsent(id, _ -> find("/schemas/ids/" + id).map(this::parse));
     }
 
     /** The names of all subjects that begin so. */
     Set<String> subjects(String prefix) {
         Set<String> names = new HashSet<>();
-        gateway.find("/subjects?subjectPrefix=" + encoded(prefix))
+        find("/subjects?subjectPrefix=" + encoded(prefix))
                 .ifPresent(list -> list.forEach(name -> names.add(name.asString(""))));
         return names;
     }
@@ -58,33 +59,20 @@ public final class ClusterSchemas {
     /** The newest schema of a subject, if it has one. */
     public Optional<Numbered> latest(String subject) {
         return find("/subjects/" + encoded(subject) + "/versions/latest")
-                .flatMap(found ->
-                        parse(found)
-                                .map(schema -> new Numbered(found.path("id").asInt(0), schema)));
+                .map(found -> new Numbered(found.path("id").asInt(0), parse(found)));
     }
 
     private Optional<JsonNode> find(String path) {
-        return gateway.find(path).filter(found -> found.has("schema") && isOurs());
+        return cluster.requireGateway().find(path);
     }
 
-    /** Ids mean something else in another cluster, whose gateway may have the usual address. */
-    private boolean isOurs() {
-        Boolean known = isOurs;
-        if (known == null) {
-            String its =
-                    gateway.find("/v3/clusters")
-                            .map(list -> list.path("data").path(0).path("cluster_id").asString(""))
-                            .orElse("");
-            known = its.equals(clusterId.get());
-            isOurs = known;
-        }
-        return known;
-    }
-
-    private Optional<ParsedSchema> parse(JsonNode found) {
+    private ParsedSchema parse(JsonNode found) {
         SchemaType type = SchemaType.parse(found.path("schemaType").asString(""));
         if (type == null) {
-            return Optional.empty();
+            throw new CommandFailure(
+                    "The registry has a schema of the unknown type "
+                            + found.path("schemaType")
+                            + ". Use --stored to bypass schemas.");
         }
         Map<String, String> references = new LinkedHashMap<>();
         addReferences(found, references);
@@ -93,11 +81,13 @@ public final class ClusterSchemas {
                         .map(each -> new NamedText(each.getKey(), each.getValue()))
                         .toList();
         try {
-            return Optional.of(
-                    SchemaParser.parseRegistered(
-                            new SchemaSource(type, found.path("schema").asString(""), named)));
+            return SchemaParser.parseRegistered(
+                    new SchemaSource(type, found.path("schema").asString(""), named));
         } catch (InvalidSchema e) {
-            return Optional.empty();
+            throw new CommandFailure(
+                    "Cannot parse a schema from the registry: "
+                            + e.getMessage()
+                            + ". Use --stored to bypass schemas.");
         }
     }
 

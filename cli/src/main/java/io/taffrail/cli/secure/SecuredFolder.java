@@ -1,6 +1,7 @@
 package io.taffrail.cli.secure;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.Shell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -139,7 +140,7 @@ final class SecuredFolder {
 
         Distribute %4$s/ca.pem to all clients. Keep the other files private.
         """
-                .formatted(data, admin, password, clients, host);
+                .formatted(Shell.quote(data), admin, password, Shell.quote(clients), host);
     }
 
     static void delete(Path folder) throws IOException {

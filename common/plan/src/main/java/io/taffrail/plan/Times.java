@@ -153,7 +153,7 @@ public final class Times {
     }
 
     /** Whether a number is a time between 2001 and 2096 in seconds or milliseconds. */
-    static boolean looksLikeTime(long number) {
+    public static boolean looksLikeTime(long number) {
         long seconds = number >= EPOCH_MS_MIN ? number / 1_000 : number;
         return seconds >= 1_000_000_000L && seconds < 4_000_000_000L;
     }

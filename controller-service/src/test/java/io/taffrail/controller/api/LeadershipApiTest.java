@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.protocol.wire.ValidateOnly;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,10 @@ class LeadershipApiTest {
         }
         try (var back = TestNode.broker(0, controller.port())) {
             assertThat(elect(back, 0, "orders")).isEqualTo(Errors.PREFERRED_LEADER_NOT_AVAILABLE);
+            assertThat(elect(back, 1, "orders", true)).isEqualTo(Errors.NONE);
+            assertThat(controller.image().partition("orders", 0).hasLeader())
+                    .as("only validated")
+                    .isFalse();
             assertThat(elect(back, 1, "orders")).isEqualTo(Errors.NONE);
 
             assertThat(controller.image().partition("orders", 0).leader()).isZero();
@@ -110,6 +115,9 @@ class LeadershipApiTest {
             one.createTopic("orders", 1, 1);
             try (var two = TestNode.broker(1, controller.port())) {
                 assertThat(reassign(one, null)).isEqualTo(Errors.NO_REASSIGNMENT_IN_PROGRESS);
+                assertThat(reassign(one, List.of(7), true))
+                        .isEqualTo(Errors.INVALID_REPLICA_ASSIGNMENT);
+                assertThat(reassign(one, List.of(1), true)).isEqualTo(Errors.NONE);
                 assertThat(list(one)).isEmpty();
 
                 assertThat(reassign(one, List.of(1))).isEqualTo(Errors.NONE);
@@ -132,6 +140,11 @@ class LeadershipApiTest {
     }
 
     private static Errors reassign(TestNode node, List<Integer> target) throws Exception {
+        return reassign(node, target, false);
+    }
+
+    private static Errors reassign(TestNode node, List<Integer> target, boolean validateOnly)
+            throws Exception {
         var request =
                 new AlterPartitionReassignmentsRequestData()
                         .setTimeoutMs(10_000)
@@ -145,7 +158,9 @@ class LeadershipApiTest {
                                                                         .setPartitionIndex(0)
                                                                         .setReplicas(target)))));
         return Errors.forCode(
-                node.ask(request, AlterPartitionReassignmentsResponseData.class)
+                node.ask(
+                                ValidateOnly.in(request, validateOnly),
+                                AlterPartitionReassignmentsResponseData.class)
                         .responses()
                         .getFirst()
                         .partitions()
@@ -225,6 +240,11 @@ class LeadershipApiTest {
     }
 
     private static Errors elect(TestNode node, int type, String topic) throws Exception {
+        return elect(node, type, topic, false);
+    }
+
+    private static Errors elect(TestNode node, int type, String topic, boolean validateOnly)
+            throws Exception {
         var request =
                 new ElectLeadersRequestData().setElectionType((byte) type).setTimeoutMs(10_000);
         request.topicPartitions()
@@ -233,7 +253,7 @@ class LeadershipApiTest {
                                 .setTopic(topic)
                                 .setPartitions(List.of(0)));
         return Errors.forCode(
-                node.ask(request, ElectLeadersResponseData.class)
+                node.ask(ValidateOnly.in(request, validateOnly), ElectLeadersResponseData.class)
                         .replicaElectionResults()
                         .getFirst()
                         .partitionResult()

@@ -11,12 +11,19 @@ import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** What operators ask for, done to a cluster in memory, where reassignments never end. */
 public final class MemoryOperations implements ClusterOperations {
 
     private final MemoryCluster cluster;
+    private final List<Voter> voters =
+            new CopyOnWriteArrayList<>(
+                    List.of(
+                            new Voter(2, "controller-2", 9094, 90, 1_000, -1),
+                            new Voter(3, "controller-3", 9094, 100, 2_000, 2_000),
+                            new Voter(4, null, null, -1, -1, -1)));
 
     public MemoryOperations(MemoryCluster cluster) {
         this.cluster = cluster;
@@ -98,6 +105,10 @@ public final class MemoryOperations implements ClusterOperations {
 
     @Override
     public CompletableFuture<Answer<Done>> addVoter(int id, String host, int port) {
+        if (voters.stream().noneMatch(voter -> voter.id() == id)) {
+            voters.add(new Voter(id, host, port, -1, -1, -1));
+            return CompletableFuture.completedFuture(Answer.of(Done.DONE));
+        }
         return CompletableFuture.completedFuture(
                 Answer.refused(
                         Rejection.DUPLICATE_VOTER, "controller " + id + " is a voter already"));
@@ -106,22 +117,14 @@ public final class MemoryOperations implements ClusterOperations {
     @Override
     public CompletableFuture<Answer<Done>> removeVoter(int id) {
         return CompletableFuture.completedFuture(
-                id == 9
-                        ? Answer.refused(Rejection.VOTER_NOT_FOUND, "controller 9 is not a voter")
-                        : Answer.of(Done.DONE));
+                voters.removeIf(voter -> voter.id() == id)
+                        ? Answer.of(Done.DONE)
+                        : Answer.refused(
+                                Rejection.VOTER_NOT_FOUND, "controller " + id + " is not a voter"));
     }
 
     @Override
     public CompletableFuture<Answer<Quorum>> describeQuorum() {
-        return CompletableFuture.completedFuture(
-                Answer.of(
-                        new Quorum(
-                                3,
-                                7,
-                                100,
-                                List.of(
-                                        new Voter(2, "controller-2", 9094, 90, 1_000, -1),
-                                        new Voter(3, "controller-3", 9094, 100, 2_000, 2_000),
-                                        new Voter(4, null, null, -1, -1, -1)))));
+        return CompletableFuture.completedFuture(Answer.of(new Quorum(3, 7, 100, voters)));
     }
 }

@@ -121,12 +121,16 @@ public final class RecordEncoder {
         out.raw(VALUE);
         data(record.value(), encoding.value(), value);
         out.raw(HEADERS);
+        boolean hasRepeatedName = false;
         if (record.headerCount() == 1) {
             record.forEachHeader(this::header);
         } else if (record.headerCount() > 1) {
-            severalHeaders(record);
+            hasRepeatedName = severalHeaders(record);
         }
         out.raw((byte) '}');
+        if (hasRepeatedName) {
+            headerList(record);
+        }
         key.append(out);
         value.append(out);
         if (decodeError != null) {
@@ -236,8 +240,24 @@ public final class RecordEncoder {
         }
     }
 
-    /** Headers may repeat a name; JSON members must not, so such values stand in an array. */
-    private void severalHeaders(BatchReader record) throws CorruptBatchException {
+    /** Grouping by name loses the order of headers, so it is written too. */
+    private void headerList(BatchReader record) throws CorruptBatchException {
+        out.ascii(",\"header_list\":[");
+        int first = out.size();
+        record.forEachHeader((name, value) -> {
+            out.ascii(out.size() == first ? "[" : ",[").string(text(name)).raw((byte) ',');
+            headerValue(value, out);
+            out.raw((byte) ']');
+        });
+        out.raw((byte) ']');
+    }
+
+    /**
+     * Headers may repeat a name and JSON fields must not, so such values are written as an array.
+     *
+     * @return whether a name is repeated
+     */
+    private boolean severalHeaders(BatchReader record) throws CorruptBatchException {
         Map<String, HeaderValues> byName = new LinkedHashMap<>();
         record.forEachHeader((name, value) -> {
             String key = text(name);
@@ -259,6 +279,7 @@ public final class RecordEncoder {
             out.raw(values.json.array(), 0, values.json.size()).ascii(values.count > 1 ? "]" : "");
             separator = ",";
         }
+        return byName.values().stream().anyMatch(values -> values.count > 1);
     }
 
     /** Kept as JSON, since an object for each header would take far more than the record. */

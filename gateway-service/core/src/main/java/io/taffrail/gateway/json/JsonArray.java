@@ -51,6 +51,11 @@ public final class JsonArray {
                 : new String(bytes, start, end - start, StandardCharsets.UTF_8);
     }
 
+    /** The current element, as the value of a field with that name. */
+    public JsonObject element(String name) {
+        return JsonObject.value(bytes, name, start, end);
+    }
+
     public boolean isObject() {
         return bytes[start] == '{';
     }

@@ -110,6 +110,10 @@ public final class JsonObject {
 
     /** The present member, which stays what it is while this cursor moves on. */
     public JsonObject member() {
+        return value(bytes, name, valueStart, valueEnd);
+    }
+
+    static JsonObject value(byte[] bytes, String name, int valueStart, int valueEnd) {
         var member = new JsonObject(bytes, valueStart, valueEnd);
         member.name = name;
         member.valueStart = valueStart;

@@ -1,6 +1,7 @@
 package io.taffrail.gateway.produce;
 
 import io.taffrail.gateway.json.DataFormat;
+import io.taffrail.gateway.json.JsonArray;
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.json.JsonObject;
 import io.taffrail.gateway.json.LenientBase64;
@@ -100,6 +101,7 @@ public final class RecordEnvelope {
         byte[] key = null;
         byte[] value = null;
         List<RecordHeader> headers = List.of();
+        List<RecordHeader> headerList = null;
         int partition = NewRecord.ANY_PARTITION;
         long timestampMs = nowMs;
         boolean hasKey = false;
@@ -116,6 +118,7 @@ public final class RecordEnvelope {
                     hasValue = true;
                 }
                 case "headers" -> headers = headers(members);
+                case "header_list" -> headerList = members.isNull() ? null : headerList(members);
                 case "partition" -> partition = partition(members);
                 case "timestamp" -> timestampMs = members.isNull() ? nowMs : timestamp(members);
                 case "key_format", "value_format" -> {}
@@ -128,7 +131,8 @@ public final class RecordEnvelope {
         if (!hasValue) {
             requireMeant(hasKey, stranger);
         }
-        return new NewRecord(key, value, headers, partition, timestampMs);
+        return new NewRecord(
+                key, value, headerList == null ? headers : headerList, partition, timestampMs);
     }
 
     /** Refuses a record without a value, unless it is a tombstone. */
@@ -202,6 +206,34 @@ public final class RecordEnvelope {
         JsonObject each = member.object();
         while (each.next()) {
             headers.add(new RecordHeader(each.name(), bytes(each, DataFormat.AUTO)));
+        }
+        return headers;
+    }
+
+    /** Pairs of name and value, which can repeat a name. */
+    private static List<RecordHeader> headerList(JsonObject member) throws Malformed {
+        var malformed =
+                new Malformed(
+                        "\"header_list\" is not an array of pairs: use [[\"name\",\"value\"]]");
+        if (!member.isArray()) {
+            throw malformed;
+        }
+        List<RecordHeader> headers = new ArrayList<>();
+        JsonArray pairs = member.array();
+        while (pairs.next()) {
+            JsonObject element = pairs.element(member.name());
+            JsonArray pair = element.array();
+            if (!element.isArray() || !pair.next() || !pair.element(member.name()).isString()) {
+                throw malformed;
+            }
+            String name = pair.text();
+            if (!pair.next()) {
+                throw malformed;
+            }
+            headers.add(new RecordHeader(name, bytes(pair.element(name), DataFormat.AUTO)));
+            if (pair.next()) {
+                throw malformed;
+            }
         }
         return headers;
     }

@@ -20,14 +20,10 @@ import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
-import io.taffrail.plan.Plan;
 import java.io.IOException;
-import java.util.Base64;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -166,39 +162,10 @@ final class ProduceEndpoint {
                     Problem.badRequest("a tombstone requires a key: add ?key=.."));
         }
         RequestKey key = key(call);
-        PlanRequest.of(call.request()).confirm(() -> plan(call, topicName, tombstone));
+        PlanRequest.of(call.request())
+                .confirm(() ->
+                        KeyDeletions.ofTombstone(call, topics, producer, topicName, tombstone));
         single(call, topic(call, topicName), tombstone, key);
-    }
-
-    /** A plan requires the topic to exist, because a dry run must not create it. */
-    private Plan plan(HttpCall call, String topicName, NewRecord tombstone) {
-        TopicImage topic = ReadEndpoint.orProblem(topics.find(topicName, call.caller()));
-        byte[] key = Objects.requireNonNull(tombstone.key());
-        Rejected objection = call.caller().objectionToKey(key);
-        if (objection != null) {
-            throw new ProblemException(Problem.of(objection));
-        }
-        if (tombstone.partition() != NewRecord.ANY_PARTITION
-                && topic.partition(tombstone.partition()) == null) {
-            throw new ProblemException(
-                    Problem.of(
-                            new Rejected(
-                                    Rejection.UNKNOWN_TOPIC_OR_PARTITION,
-                                    "Topic "
-                                            + topicName
-                                            + " has no partition "
-                                            + tombstone.partition()
-                                            + ".")));
-        }
-        ReadEndpoint.orProblem(ReadEndpoint.orProblem(producer.form(topic)).encode(tombstone));
-        return Plan.of(
-                "write_tombstone",
-                "topic_name",
-                topicName,
-                "topic_id",
-                topic.id(),
-                "key_base64",
-                Base64.getEncoder().encodeToString(key));
     }
 
     private TopicImage topic(HttpCall call, String name) {

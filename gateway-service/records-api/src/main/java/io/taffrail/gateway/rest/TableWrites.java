@@ -7,8 +7,6 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.json.IsoTime;
-import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
@@ -33,7 +31,6 @@ import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
-import io.taffrail.plan.Plan;
 import io.taffrail.protocol.wire.AppendCondition;
 import io.taffrail.protocol.wire.AppendOutcome;
 import java.io.IOException;
@@ -87,9 +84,6 @@ final class TableWrites {
         this.clock = clock;
         this.transactions = transactions;
     }
-
-    /** Where a record was written. */
-    private record Written(int partition, long offset, long timestampMs) {}
 
     void put(HttpCall call, String topic, String key) throws IOException, InterruptedException {
         Supplier<Write> write = begin(call, topic, key);
@@ -204,17 +198,7 @@ final class TableWrites {
             if (!conditions.allowWrite(tag)) {
                 throw conditions.failure(call, key.text(), tag.ofRecord());
             }
-            request.confirm(() ->
-                    Plan.of(
-                            "delete_key",
-                            "topic_name",
-                            topic.name(),
-                            "topic_id",
-                            topic.id(),
-                            "partition_id",
-                            tag.partition(),
-                            "offset",
-                            tag.offset()));
+            request.confirm(() -> KeyDeletions.ofTableKey(topic, tag));
             return new Write(
                     call,
                     topic,
@@ -273,8 +257,9 @@ final class TableWrites {
             // The next read should see it, unless another transaction stays open.
             var partition = new TopicPartition(topic.name(), places.partition(0));
             var _ = transactions.awaitEnd(partition, places.offset(0)).join();
-            var written = new Written(places.partition(0), places.offset(0), places.timestampMs(0));
-            answer(200, value != null, written);
+            var written =
+                    new TableWrite(places.partition(0), places.offset(0), places.timestampMs(0));
+            written.respond(call, topic, 200, value != null);
         }
 
         /** The new record, or a tombstone for each partition that has the key. */
@@ -300,7 +285,7 @@ final class TableWrites {
                         finish(
                                 replaced,
                                 value,
-                                new Written(partition, at.offset(), at.logAppendTimeMs()));
+                                new TableWrite(partition, at.offset(), at.logAppendTimeMs()));
                 case ConditionalWrite.NotAllowed(var latest) ->
                         throw latest == null && conditions.allowWrite(null)
                                 ? new ProblemException(key.absence(topic.name()))
@@ -369,7 +354,7 @@ final class TableWrites {
             return now.encode(record);
         }
 
-        private Written write(NewRecord record) throws InterruptedException {
+        private TableWrite write(NewRecord record) throws InterruptedException {
             var delivery = new AwaitedDeliveries(1);
             producer.sendOne(
                     call.caller(),
@@ -384,11 +369,11 @@ final class TableWrites {
             if (rejected != null) {
                 throw new ProblemException(Problem.of(rejected));
             }
-            return new Written(
+            return new TableWrite(
                     delivery.partition(0), delivery.offset(0), delivery.timestampMs(0, record));
         }
 
-        private void finish(@Nullable KeyLookup found, byte @Nullable [] value, Written written)
+        private void finish(@Nullable KeyLookup found, byte @Nullable [] value, TableWrite written)
                 throws IOException, InterruptedException {
             if (value == null && found != null) {
                 // Otherwise the key would have the record of another partition now.
@@ -398,31 +383,7 @@ final class TableWrites {
             }
             recordsIn.accept(1);
             boolean isNew = value != null && found != null && found.latest() == null;
-            answer(isNew ? 201 : 200, value != null, written);
-        }
-
-        private void answer(int status, boolean hasValue, Written written) throws IOException {
-            if (hasValue && written.offset() >= 0) {
-                var tag = new RecordTag(topic.id(), written.partition(), written.offset());
-                call.response().setHeader("ETag", tag.ofRecord());
-            }
-            if ("minimal".equals(call.preference("return"))) {
-                if (written.offset() >= 0) {
-                    TableEndpoint.place(call, written.partition(), written.offset());
-                }
-                call.empty(204);
-                return;
-            }
-            var out = new JsonBytes(160);
-            out.ascii("{\"topic\":").string(topic.name()).raw((byte) ',');
-            ProduceEndpoint.place(
-                    out,
-                    written.partition(),
-                    written.offset(),
-                    written.timestampMs(),
-                    new IsoTime());
-            out.ascii("}\n");
-            call.send(status, "application/json", out.array(), out.size());
+            written.respond(call, topic, isNew ? 201 : 200, value != null);
         }
     }
 }

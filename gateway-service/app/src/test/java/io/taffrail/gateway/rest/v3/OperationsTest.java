@@ -191,7 +191,9 @@ class OperationsTest {
         assertThat(twice.body()).contains("controller 3 is a voter already");
         assertThat(send("POST", path, "{\"controller_id\":3}").body())
                 .contains("controller_id, host and port");
-        assertThat(send("DELETE", path + "/2", "").statusCode()).isEqualTo(204);
+        assertThat(send("POST", path, "{\"controller_id\":5,\"host\":\"e\",\"port\":9094}").body())
+                .contains("\"controller_id\":5");
+        assertThat(send("DELETE", path + "/5", "").statusCode()).isEqualTo(204);
         assertThat(send("DELETE", path + "/9", "").statusCode()).isEqualTo(404);
     }
 

@@ -16,6 +16,7 @@ import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
+import io.taffrail.protocol.wire.AbortTarget;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -351,6 +352,39 @@ class TransactionMachineTest {
         assertThat(ask(new Describe(ID)).refusal()).isEqualTo(Rejection.TRANSACTIONAL_ID_NOT_FOUND);
         assertThat(add(producer, ORDERS).refusal())
                 .isEqualTo(Rejection.INVALID_PRODUCER_ID_MAPPING);
+    }
+
+    @Test
+    void anAdministratorAbortsOnlyTheTransactionThatWasShown() {
+        ProducerIdentity first = begin();
+        add(first, ORDERS);
+        var shown =
+                new Begin(
+                        ID,
+                        TIMEOUT_MS,
+                        null,
+                        null,
+                        new AbortTarget(first.id(), first.epoch(), describe().startMs()));
+        ProducerIdentity second = end(first, true).value().producer();
+        marked(due());
+        assertThat(ask(shown).refusal()).isEqualTo(Rejection.INVALID_TXN_STATE);
+
+        add(second, ORDERS);
+        assertThat(ask(shown).refusal()).isEqualTo(Rejection.INVALID_TXN_STATE);
+        assertThat(status()).isEqualTo(TransactionStatus.ONGOING);
+
+        Asked<Identified> abort =
+                ask(
+                        new Begin(
+                                ID,
+                                TIMEOUT_MS,
+                                null,
+                                null,
+                                new AbortTarget(
+                                        second.id(), second.epoch(), describe().startMs())));
+        assertThat(status()).isEqualTo(TransactionStatus.PREPARE_ABORT);
+        marked(due());
+        assertThat(abort.value().producer().epoch()).isGreaterThan(second.epoch());
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.taffrail.cli.gateway;
+package io.taffrail.cli.command;
 
 import java.util.Iterator;
 import java.util.stream.Stream;

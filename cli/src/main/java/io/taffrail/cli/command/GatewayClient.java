@@ -1,7 +1,5 @@
-package io.taffrail.cli.gateway;
+package io.taffrail.cli.command;
 
-import io.taffrail.cli.command.CommandFailure;
-import io.taffrail.cli.command.SignIn;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -13,15 +11,15 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The HTTP address of a gateway; mixed into every command that uses it. */
+/** Sends requests to a gateway. {@link Cluster} determines its URL. */
 public final class GatewayClient {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -33,30 +31,23 @@ public final class GatewayClient {
     /** The code for a path that the gateway does not have; those of the registry are longer. */
     private static final int PATH_UNKNOWN = 404;
 
-    private static final String USUAL = "http://localhost:8080";
+    private static final String LOCAL = "/v3/clusters/local";
 
     /** For a file with thousands of things to change. */
     private static final Duration FILE_TIMEOUT = Duration.ofMinutes(5);
 
-    @Option(
-            names = "--http",
-            paramLabel = "URL",
-            defaultValue = "${env:TAFFRAIL_HTTP:-" + USUAL + "}",
-            description =
-                    "The HTTP URL of a gateway (default: $TAFFRAIL_HTTP, or ${DEFAULT-VALUE}).")
-    private String url = "";
+    private final Supplier<String> url;
 
-    /** An address that does not come from the command line. */
+    GatewayClient(Supplier<String> url) {
+        this.url = url;
+    }
+
     public static GatewayClient at(String url) {
-        var gateway = new GatewayClient();
-        gateway.url = url;
-        return gateway;
+        return new GatewayClient(() -> url);
     }
 
     public String url() {
-        // Where all is encrypted, the gateway on this machine is too.
-        boolean isEncrypted = url.equals(USUAL) && SignIn.present().isEncrypted();
-        String known = isEncrypted ? url.replace("http:", "https:") : url;
+        String known = url.get();
         return known.endsWith("/") ? known.substring(0, known.length() - 1) : known;
     }
 
@@ -68,15 +59,16 @@ public final class GatewayClient {
         return send(request(path).GET().build());
     }
 
-    /** The answer; empty when there is no such thing, and where no gateway answers. */
+    /**
+     * @return empty if the resource does not exist
+     * @throws CommandFailure for any other failure
+     */
     public Optional<JsonNode> find(String path) {
         try {
-            return Optional.of(get(path));
-        } catch (CommandFailure e) {
-            return Optional.empty();
+            return lookUp("GET", path, null);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Optional.empty();
+            throw new CommandFailure("Interrupted while waiting for " + url() + ".");
         }
     }
 
@@ -129,13 +121,15 @@ public final class GatewayClient {
     private HttpRequest withBody(String method, String path, @Nullable Object body) {
         return request(path)
                 .setHeader("Content-Type", "application/json")
-                .timeout(WRITE_TIMEOUT)
+                .timeout(body instanceof byte[] ? FILE_TIMEOUT : WRITE_TIMEOUT)
                 .method(
                         method,
                         body == null
                                 ? BodyPublishers.noBody()
-                                : BodyPublishers.ofString(
-                                        JsonMapper.shared().writeValueAsString(body)))
+                                : body instanceof byte[] file
+                                        ? BodyPublishers.ofByteArray(file)
+                                        : BodyPublishers.ofString(
+                                                JsonMapper.shared().writeValueAsString(body)))
                 .build();
     }
 
@@ -144,28 +138,49 @@ public final class GatewayClient {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    JsonNode post(String path) throws InterruptedException {
-        return send(request(path).POST(BodyPublishers.noBody()).build());
+    /**
+     * Sends a destructive request as a dry run or with a plan id, if the user has asked for that.
+     *
+     * @param path below the cluster's path, unless it starts with a slash
+     * @param body sent unchanged if it is a byte array, otherwise as JSON
+     */
+    public JsonNode send(Planned planned, String method, String path, @Nullable Object body)
+            throws InterruptedException {
+        String query = planned.query();
+        if (query.isEmpty()) {
+            return send(method, path.startsWith("/") ? path : clusterPath() + "/" + path, body);
+        }
+        // Gateways without the alias also ignore dry_run, and would apply the request.
+        if (exchange(request(LOCAL).GET().build()).statusCode() == 404) {
+            throw new CommandFailure(
+                    "The gateway at "
+                            + url()
+                            + " does not support --dry-run and --plan-id. Upgrade it first.");
+        }
+        JsonNode response =
+                send(
+                        method,
+                        (path.startsWith("/") ? path : LOCAL + "/" + path)
+                                + (path.contains("?") ? "&" : "?")
+                                + query,
+                        body);
+        planned.show(response.path("plan_id").asString(""));
+        return response;
     }
 
-    /** Sends a file as it is. */
-    public JsonNode put(String path, byte[] file) throws InterruptedException {
-        return send(
-                request(path)
-                        .setHeader("Content-Type", "application/json")
-                        .timeout(FILE_TIMEOUT)
-                        .PUT(BodyPublishers.ofByteArray(file))
-                        .build());
+    public String clusterId() {
+        return find("/v3/clusters")
+                .map(list -> list.path("data").path(0).path("cluster_id").asString(""))
+                .filter(id -> !id.isEmpty())
+                .orElseThrow(() ->
+                        new CommandFailure(
+                                url()
+                                        + " is not a Taffrail gateway. Specify one with --http or TAFFRAIL_HTTP."));
     }
 
-    void delete(String path) throws InterruptedException {
-        send(request(path).DELETE().build());
-    }
-
-    /** The path of this cluster's resources in the API of version 3. */
-    public String clusterPath() throws InterruptedException {
-        String id = get("/v3/clusters").path("data").path(0).path("cluster_id").asString("");
-        return "/v3/clusters/" + id;
+    /** The path of this cluster's resources in the v3 API. */
+    public String clusterPath() {
+        return "/v3/clusters/" + clusterId();
     }
 
     private static HttpClient.Builder client() {
@@ -175,9 +190,10 @@ public final class GatewayClient {
     }
 
     private HttpRequest.Builder request(String path) {
+        String base = url();
         try {
             HttpRequest.Builder request =
-                    HttpRequest.newBuilder(URI.create(url() + path))
+                    HttpRequest.newBuilder(URI.create(base + path))
                             .header("Accept", "application/json")
                             .timeout(TIMEOUT);
             SignIn.present()
@@ -186,7 +202,7 @@ public final class GatewayClient {
             return request;
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(
-                    "--http " + url + " is not a valid URL. Use http://HOST:PORT.");
+                    "--http " + base + " is not a valid URL. Use http://HOST:PORT.");
         }
     }
 
@@ -212,7 +228,7 @@ public final class GatewayClient {
     private CommandFailure silence() {
         return new CommandFailure(
                 "Cannot connect to a gateway at "
-                        + url
+                        + url()
                         + ". Start one, or specify its URL with --http or TAFFRAIL_HTTP.");
     }
 

@@ -1,0 +1,121 @@
+package io.taffrail.cli;
+
+import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.Futures;
+import io.taffrail.cli.command.Permissions;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The limits of the topic that {@code produce} writes to. A dry run and a real run check each
+ * record against them, so that the first invalid record stops the command before later ones are
+ * sent.
+ *
+ * @param partitionCount 0 for a topic that the first record creates
+ * @param batchBytesMax the topic's max.message.bytes, or the default if the user may not read it
+ */
+record ProduceTarget(String topic, int partitionCount, int batchBytesMax, boolean isCompacted) {
+
+    static final int DEFAULT_BATCH_BYTES_MAX = 1_048_588;
+
+    private static final int BATCH_HEADER_BYTES = 61;
+
+    /** The attributes, and the deltas of offset and timestamp in a batch's first record. */
+    private static final int RECORD_HEADER_BYTES = 3;
+
+    static ProduceTarget of(Admin admin, String topic, boolean isDryRun) {
+        TopicDescription described = MissingTopic.find(admin, topic).orElse(null);
+        if (described == null) {
+            Map<String, String> broker = AdminView.brokerSettings(admin);
+            if ("false".equals(broker.get("auto.create.topics.enable"))) {
+                throw MissingTopic.failure(topic);
+            }
+            if (isDryRun) {
+                var wanted = new NewTopic(topic, Optional.empty(), Optional.empty());
+                Futures.get(
+                        admin.createTopics(
+                                        List.of(wanted),
+                                        new CreateTopicsOptions().validateOnly(true))
+                                .all());
+                System.err.println("would create topic " + topic);
+            }
+            return new ProduceTarget(topic, 0, bytes(broker.get("message.max.bytes")), false);
+        }
+        Permissions.require(described, AclOperation.WRITE);
+        Map<String, String> settings = AdminView.topicSettings(admin, topic);
+        return new ProduceTarget(
+                topic,
+                described.partitions().size(),
+                bytes(settings.get("max.message.bytes")),
+                settings.getOrDefault("cleanup.policy", "").contains("compact"));
+    }
+
+    private static int bytes(@Nullable String setting) {
+        return setting == null ? DEFAULT_BATCH_BYTES_MAX : Integer.parseInt(setting.strip());
+    }
+
+    /**
+     * @param isCompressed whether only the broker can tell that a record exceeds a small limit
+     * @param place in the input, for the message
+     */
+    void check(ProducerRecord<byte[], byte[]> record, boolean isCompressed, String place) {
+        if (record.partition() != null && partitionCount > 0) {
+            checkPartition(record.partition());
+        }
+        if (isCompacted && record.key() == null) {
+            throw new CommandFailure(
+                    "%s has no key, which the compacted topic %s requires. Use -k or -K."
+                            .formatted(place, topic));
+        }
+        long sizeBytes = batchBytes(record);
+        int limit = isCompressed ? Math.max(batchBytesMax, DEFAULT_BATCH_BYTES_MAX) : batchBytesMax;
+        if (sizeBytes > limit) {
+            throw new CommandFailure(
+                    "%s is too large: its batch has %d bytes, and the limit is %d. Raise max.message.bytes of topic %s."
+                            .formatted(place, sizeBytes, limit, topic));
+        }
+    }
+
+    private void checkPartition(int partition) {
+        if (partition >= partitionCount) {
+            throw new CommandFailure(
+                    "Topic %s has no partition %d. Use a partition from 0 to %d."
+                            .formatted(topic, partition, partitionCount - 1));
+        }
+    }
+
+    /** The size of an uncompressed batch with only this record. */
+    private static long batchBytes(ProducerRecord<byte[], byte[]> record) {
+        Header[] headers = record.headers().toArray();
+        long body =
+                RECORD_HEADER_BYTES
+                        + fieldBytes(record.key())
+                        + fieldBytes(record.value())
+                        + varintBytes(headers.length);
+        for (Header header : headers) {
+            body +=
+                    fieldBytes(header.key().getBytes(StandardCharsets.UTF_8))
+                            + fieldBytes(header.value());
+        }
+        return BATCH_HEADER_BYTES + varintBytes(body) + body;
+    }
+
+    private static long fieldBytes(byte @Nullable [] field) {
+        return field == null ? 1 : varintBytes(field.length) + field.length;
+    }
+
+    /** Seven bits per byte, of which the first holds the sign. */
+    private static long varintBytes(long length) {
+        return (Long.SIZE - Long.numberOfLeadingZeros(length)) / 7 + 1L;
+    }
+}

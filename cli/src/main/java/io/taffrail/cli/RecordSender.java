@@ -1,0 +1,97 @@
+package io.taffrail.cli;
+
+import io.taffrail.cli.command.CommandFailure;
+import java.time.Duration;
+import java.util.Properties;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.jspecify.annotations.Nullable;
+
+/** Sends records in order, stops at the first failure, and reports how many were stored. */
+final class RecordSender implements AutoCloseable {
+
+    private final KafkaProducer<byte[], byte[]> producer;
+    private final AtomicLong acknowledged = new AtomicLong();
+    private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
+    private volatile @Nullable RecordMetadata last;
+    private long sent;
+
+    RecordSender(Properties properties) {
+        producer =
+                new KafkaProducer<>(
+                        properties, new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    /**
+     * @throws CommandFailure if this or an earlier record has failed
+     */
+    void send(ProducerRecord<byte[], byte[]> record) {
+        try {
+            if (failure.get() == null) {
+                producer.send(record, this::onCompletion);
+                sent++;
+            }
+        } catch (KafkaException | IllegalStateException e) {
+            // The producer was closed by a failure.
+            failure.compareAndSet(null, e);
+        }
+        requireNoFailure();
+    }
+
+    private void onCompletion(@Nullable RecordMetadata metadata, @Nullable Exception failed) {
+        if (failed == null) {
+            acknowledged.incrementAndGet();
+            last = metadata;
+        } else if (failure.compareAndSet(null, failed)) {
+            // Later records would be stored out of order, or retried until the delivery timeout.
+            producer.close(Duration.ZERO);
+        }
+    }
+
+    /** Waits for all acknowledgements. */
+    void finish() {
+        producer.flush();
+        requireNoFailure();
+    }
+
+    private void requireNoFailure() {
+        Exception failed = failure.get();
+        if (failed != null) {
+            producer.close(Duration.ofSeconds(1));
+            long unknown = sent - acknowledged.get() - 1;
+            throw new CommandFailure(
+                    "%s (%d records were appended%s)%s"
+                            .formatted(
+                                    failed.getMessage(),
+                                    acknowledged.get(),
+                                    unknown > 0
+                                            ? "; "
+                                                    + unknown
+                                                    + " more were sent and not acknowledged"
+                                            : "",
+                                    failed instanceof TimeoutException
+                                            ? " Run `taffrail doctor` to diagnose the connection."
+                                            : ""));
+        }
+    }
+
+    long acknowledged() {
+        return acknowledged.get();
+    }
+
+    /** The last acknowledged record, or null if there is none. */
+    @Nullable RecordMetadata last() {
+        return last;
+    }
+
+    @Override
+    public void close() {
+        producer.close();
+    }
+}

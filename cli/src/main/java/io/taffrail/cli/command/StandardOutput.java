@@ -1,0 +1,61 @@
+package io.taffrail.cli.command;
+
+import java.io.BufferedOutputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Makes a failed write to standard output visible, which {@link PrintStream} does not. */
+public final class StandardOutput {
+
+    private static final int FILE_TYPE = 0xF000;
+    private static final int FIFO = 0x1000;
+
+    private static volatile boolean isOfProcess;
+
+    private StandardOutput() {}
+
+    /** Declares that {@link System#out} is the process's own output, and not a test's buffer. */
+    public static void own() {
+        isOfProcess = true;
+    }
+
+    /** A buffer in front of {@link System#out}. Its {@code checkError} reports failed writes. */
+    public static PrintStream buffered() {
+        PrintStream target = System.out;
+        OutputStream checked =
+                new FilterOutputStream(target) {
+                    @Override
+                    public void write(byte[] bytes, int from, int length) throws IOException {
+                        target.write(bytes, from, length);
+                        if (target.checkError()) {
+                            throw new IOException("Cannot write to standard output.");
+                        }
+                    }
+                };
+        return new PrintStream(
+                new BufferedOutputStream(checked, 1 << 16), false, StandardCharsets.UTF_8);
+    }
+
+    public static boolean isPipe() {
+        try {
+            return isOfProcess
+                    && Files.getAttribute(Path.of("/dev/stdout"), "unix:mode")
+                            instanceof Integer mode
+                    && (mode & FILE_TYPE) == FIFO;
+        } catch (IOException | UnsupportedOperationException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Whether output was lost. A reader that closes its pipe, as {@code head} does, wants no more.
+     */
+    public static boolean hasFailed() {
+        return System.out.checkError() && !isPipe();
+    }
+}

@@ -1,0 +1,206 @@
+package io.taffrail.gateway.app.routes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.taffrail.gateway.app.MemoryGateway;
+import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.link.TransactionalLog;
+import io.taffrail.kernel.metadata.CanaryTopic;
+import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
+import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.metadata.NodeRole;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.StateTopics;
+import io.taffrail.plan.ProtectedTopics;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The plans of destructive routes that need several brokers or controllers. The system test {@code
+ * DestructiveOperationsTest} covers all other routes, and checks that none is missing.
+ */
+class MultiNodePlansTest {
+
+    private static final String CLUSTER = "/v3/clusters/local";
+
+    private static MemoryGateway gateway;
+    private static HttpClient client;
+
+    @BeforeAll
+    static void start() {
+        gateway = MemoryGateway.start(Map.of());
+        client = HttpClient.newHttpClient();
+        gateway.cluster()
+                .apply(
+                        new FeatureLevelChanged(
+                                RulesLevels.FEATURE, CanaryTopic.INTERNAL_FROM_LEVEL));
+        register(2, false);
+    }
+
+    @AfterAll
+    static void stop() {
+        client.close();
+        gateway.close();
+    }
+
+    @Test
+    void reassignments() {
+        gateway.cluster().addTopic("moved", 1);
+        String path = CLUSTER + "/topics/moved/partitions/0/reassignment";
+        Supplier<String> target =
+                () -> partition("moved").targetReplicas().toString().replace(" ", "");
+
+        assertThat(planAndApply("PUT", path, "{\"replicas\":[2]}", target).at("/after"))
+                .hasToString(target.get());
+        assertThat(planAndApply("DELETE", path, "", target).at("/before")).hasToString("[2]");
+        assertThat(target.get()).isEqualTo("[1]");
+        String all =
+                "{\"data\":[{\"topic_name\":\"moved\",\"partition_id\":0,\"replicas\":[2,1]}]}";
+        assertThat(
+                        planAndApply(
+                                        "POST",
+                                        CLUSTER + "/topics/-/partitions/-/reassignment",
+                                        all,
+                                        target)
+                                .at("/after"))
+                .hasToString(target.get());
+    }
+
+    @Test
+    void anElection() {
+        gateway.cluster().addTopic("elected", 1, List.of(1, 2));
+        send("PUT", CLUSTER + "/topics/elected/partitions/0/reassignment", "{\"replicas\":[2,1]}");
+        String body =
+                "{\"election_type\":\"PREFERRED\",\"partitions\":[{\"topic_name\":\"elected\",\"partition_id\":0}]}";
+
+        JsonNode target =
+                planAndApply(
+                        "POST",
+                        CLUSTER + "/leader-elections",
+                        body,
+                        () -> partition("elected").leader());
+
+        assertThat(target.at("/leader").asInt()).isEqualTo(1);
+        assertThat(partition("elected").leader()).isEqualTo(2);
+    }
+
+    @Test
+    void aFailoverTest() {
+        gateway.cluster().addTopic(CanaryTopic.NAME, 1, List.of(1, 2));
+
+        JsonNode target =
+                planAndApply(
+                        "POST",
+                        "/ui/v1/canary/drill",
+                        "",
+                        () -> partition(CanaryTopic.NAME).leader());
+
+        assertThat(partition(CanaryTopic.NAME).leader())
+                .isEqualTo(target.at("/to_broker_id").asInt());
+    }
+
+    @Test
+    void theRemovalOfABrokerAndOfAVoter() {
+        register(5, true);
+        JsonNode broker =
+                planAndApply(
+                        "DELETE",
+                        CLUSTER + "/brokers/5",
+                        "",
+                        () -> gateway.cluster().image().node(5));
+        assertThat(gateway.cluster().image().node(broker.at("/broker_id").asInt())).isNull();
+
+        Supplier<String> quorum = () -> send("GET", CLUSTER + "/quorum", "").body();
+        JsonNode voter = planAndApply("DELETE", CLUSTER + "/quorum/voters/2", "", quorum);
+        assertThat(quorum.get())
+                .doesNotContain(voter.at("/host").asString())
+                .contains("controller-3");
+    }
+
+    @Test
+    void theAbortOfAHangingTransaction() {
+        gateway.cluster().addTopic("hanging", 1);
+        gateway.cluster()
+                .produce(
+                        new TopicPartition("hanging", 0),
+                        TransactionalLog.batch(77, 0, "one"),
+                        Acks.ALL,
+                        1_000)
+                .join();
+        String path = CLUSTER + "/topics/hanging/partitions/0/transactions";
+        Supplier<String> open = () -> send("GET", path, "").body();
+
+        assertThat(planAndApply("DELETE", path + "/77", "", open).at("/producer_id").asInt())
+                .isEqualTo(77);
+        assertThat(open.get()).contains("\"data\":[]");
+    }
+
+    @Test
+    void theCommandLineProtectsTheSameTopicsAsTheController() {
+        assertThat(ProtectedTopics.NAMES).isEqualTo(StateTopics.names());
+    }
+
+    /** Returns the plan's only target, after it was applied. */
+    private static JsonNode planAndApply(
+            String method, String path, String body, Supplier<?> state) {
+        Object before = state.get();
+        HttpResponse<String> dryRun = send(method, path + "?dry_run=true", body);
+        assertThat(dryRun.statusCode()).as(dryRun.body()).isEqualTo(200);
+        JsonNode plan = JsonMapper.shared().readTree(dryRun.body());
+        assertThat(send(method, path + "?dryrun=true", body).statusCode()).isEqualTo(400);
+        assertThat(send(method, path + "?plan_id=0000000000000000", body).statusCode())
+                .isEqualTo(409);
+        assertThat((Object) state.get()).isEqualTo(before);
+
+        HttpResponse<String> applied =
+                send(method, path + "?plan_id=" + plan.path("plan_id").asString(), body);
+
+        assertThat(applied.statusCode()).as(applied.body()).isIn(200, 204);
+        assertThat((Object) state.get()).isNotEqualTo(before);
+        assertThat(plan.path("targets")).hasSize(1);
+        return plan.at("/targets/0");
+    }
+
+    private static PartitionImage partition(String topic) {
+        return gateway.cluster().image().partition(topic, 0);
+    }
+
+    private static void register(int id, boolean isFenced) {
+        gateway.cluster()
+                .apply(
+                        new NodeRegistered(
+                                new NodeImage(
+                                        id,
+                                        NodeRole.BROKER,
+                                        id,
+                                        UUID.randomUUID(),
+                                        List.of(),
+                                        null,
+                                        isFenced,
+                                        false,
+                                        List.of())));
+    }
+
+    private static HttpResponse<String> send(String method, String path, String body) {
+        var request =
+                HttpRequest.newBuilder(gateway.uri(path))
+                        .header("Content-Type", "application/json")
+                        .method(method, BodyPublishers.ofString(body));
+        return client.sendAsync(request.build(), BodyHandlers.ofString()).join();
+    }
+}
