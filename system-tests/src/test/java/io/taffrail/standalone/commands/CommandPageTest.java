@@ -19,6 +19,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -203,6 +204,15 @@ class CommandPageTest {
         assertThat(run("topic", "purge", "purged", "--before", "purged:0=2"))
                 .endsWith("deleted 2 records of purged\n");
         assertThat(run("topic", "purge", "purged", "--before", "2100-01-01T00:00:00Z", "--dry-run"))
+                .contains("is in the future");
+        assertThat(
+                        run(
+                                "topic",
+                                "purge",
+                                "purged",
+                                "--before",
+                                Instant.now().plusSeconds(30).toString(),
+                                "--dry-run"))
                 .endsWith("would delete 1 record of purged\n");
         assertThat(run("topic", "purge", "purged", "--before", "earliest"))
                 .contains("'earliest' is not a valid position");
