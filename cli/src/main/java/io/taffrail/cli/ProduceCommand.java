@@ -231,6 +231,9 @@ final class ProduceCommand implements Callable<Integer> {
         if (file.equals("-")) {
             return System.in.readAllBytes();
         }
+        if (Files.isDirectory(Path.of(file))) {
+            throw new CommandFailure(file + " is a directory. Specify a file.");
+        }
         try {
             return Files.readAllBytes(Path.of(file));
         } catch (NoSuchFileException e) {
