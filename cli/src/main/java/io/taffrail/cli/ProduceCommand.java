@@ -5,7 +5,6 @@ import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.schema.ClusterSchemas;
 import io.taffrail.cli.schema.TopicRecords;
-import io.taffrail.plan.ProtectedTopics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +22,6 @@ import me.tongfei.progressbar.ProgressBarStyle;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.errors.AuthorizationException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -122,7 +120,10 @@ final class ProduceCommand implements Callable<Integer> {
         ProduceTarget target;
         try (Admin admin = cluster.admin()) {
             target = ProduceTarget.of(admin, topic, dryRun);
-            if (!isAsStored && !isRecords && (cluster.isGatewayNamed() || mayHaveSchemas(admin))) {
+            if (!isAsStored
+                    && !isRecords
+                    && (cluster.isGatewayNamed()
+                            || SchemaLog.mayHaveSchema(cluster, admin, topic))) {
                 records = schemas();
             }
         }
@@ -179,14 +180,6 @@ final class ProduceCommand implements Callable<Integer> {
         if (isTombstone && (keySeparator != null || key != null && !values.isEmpty())) {
             throw new CommandFailure(
                     "A tombstone has no value. Use -k KEY without values, or give only keys.");
-        }
-    }
-
-    private static boolean mayHaveSchemas(Admin admin) {
-        try {
-            return MissingTopic.find(admin, ProtectedTopics.SCHEMAS).isPresent();
-        } catch (AuthorizationException e) {
-            return true;
         }
     }
 

@@ -253,6 +253,29 @@ class RecordCommandsTest {
     }
 
     @Test
+    void withoutAGatewayOnlyATopicWithASchemaIsRejected() throws Exception {
+        create(topic, topic + "-plain");
+        http(
+                "/subjects/" + topic + "-value/versions",
+                "application/json",
+                "{\"schema\":\"\\\"int\\\"\"}");
+
+        assertThat(
+                        TaffrailCommand.run(
+                                        "produce",
+                                        topic + "-plain",
+                                        "1",
+                                        "-b",
+                                        node.bootstrapServers())
+                                .exitCode())
+                .isZero();
+        assertThat(
+                        TaffrailCommand.run("produce", topic, "1", "-b", node.bootstrapServers())
+                                .output())
+                .contains("Cannot look up the schema");
+    }
+
+    @Test
     void aFailedWriteToStandardOutputFailsTheCommand() throws IOException {
         create(topic, "-p", "1");
         run("a", "produce", topic);

@@ -74,7 +74,7 @@ class RecordFilterTest {
     void whatIsNoConditionIsNamed(String text) {
         assertThatThrownBy(() -> RecordFilter.parse(List.of(text)))
                 .hasMessageContaining("invalid filter '" + text + "'")
-                .hasMessageContaining("such as key=");
+                .hasMessageContaining("conditions include key=");
     }
 
     @Test
