@@ -7,8 +7,8 @@ java_seen=
 # Prints the directories to search after JAVA_HOME and PATH, one per line.
 java_directories() {
   printf '%s\n' /usr/lib/jvm/*25* /usr/lib/jvm/* /opt/java/* /opt/*jdk* /opt/*jre* "${HOME:-}"/.sdkman/candidates/java/* \
-    /Library/Java/JavaVirtualMachines/*/Contents/Home /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home \
-    /usr/local/opt/openjdk*/libexec/openjdk.jdk/Contents/Home
+    /Library/Java/JavaVirtualMachines/*/Contents/Home "${HOME:-}"/Library/Java/JavaVirtualMachines/*/Contents/Home \
+    /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home /usr/local/opt/openjdk*/libexec/openjdk.jdk/Contents/Home
 }
 
 # Follows symbolic links. `readlink -f` is not portable.
@@ -57,7 +57,9 @@ locate_java() { # java, or javac for a JDK
   done <<LIST
 $(java_directories)
 LIST
-  return 1
+  # Version managers such as asdf, mise and jenv put a shim in PATH. This comes last, because it starts Java.
+  java_candidate=$(java -XshowSettings:properties -version 2>&1 | grep '^ *java\.home = ' || true)
+  take_java "${java_candidate#*= }" "$1"
 }
 
 find_java() { # java, or javac for a JDK

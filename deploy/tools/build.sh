@@ -1,11 +1,13 @@
 # shellcheck shell=sh disable=SC2154
 # Builds the source tree into target/dist. Sourced by ./taffrail.
 
-# Written last: the list of the sources that were built.
+# The list of the sources that were built. It appears when a build is complete, and has the time at which that build started.
 built=$dist/.sources
 
+is_for_another_platform() { [ "$(cat "$lib/platform" 2>/dev/null)" != "$(platform)" ]; }
+
 is_stale() {
-  [ ! -f "$built" ] || [ "$(cat "$lib/platform" 2>/dev/null)" != "$(platform)" ] ||
+  [ ! -f "$built" ] || is_for_another_platform ||
     [ -n "$(cd "$home" && find . \( -name target -o -name node_modules -o -name .git -o -name test -o -name dist \) -prune -o \
       \( -path '*/src/*' -o -path './web-ui/*' -o -name pom.xml \) -type f -newer "$built" -print | head -n 1)" ]
 }
@@ -17,7 +19,7 @@ sources() (
 # Maven keeps the output of deleted sources, and a node would still load it.
 forget_deleted_sources() {
   [ -d "$dist" ] || return 0
-  if [ ! -f "$built" ] || [ -n "$(sources | LC_ALL=C comm -23 "$built" -)" ]; then
+  if [ ! -f "$built" ] || [ -n "$(awk 'NR == FNR { kept[$0]; next } !($0 in kept)' "$home/target/build.sources" "$built")" ]; then
     (cd "$home" && find . -name node_modules -prune -o -type d \( -path '*/target/classes' -o -path '*/target/maven-status' \) -prune -exec rm -rf {} +)
   fi
 }
@@ -51,13 +53,19 @@ platform_options() {
 # Waits for another build of this tree. A symbolic link is created atomically, together with its owner's process id.
 lock_build() {
   mkdir -p "$home/target"
-  lock=$home/target/build.lock reported=
+  lock=$home/target/build.lock reported='' failures=0
   until ln -s "$$" "$lock" 2>/dev/null; do
     if [ ! -w "$home/target" ]; then
       echo "taffrail: cannot build: $home/target is not writable" >&2
       exit 1
     fi
-    owner=$(readlink "$lock") || continue
+    if ! owner=$(readlink "$lock"); then
+      # Either the owner has just released the lock, or the link cannot be created.
+      failures=$((failures + 1))
+      [ "$failures" -ge 10 ] || continue
+      echo "taffrail: cannot create the symbolic link $lock. Check that its file system has free space and supports symbolic links." >&2
+      exit 1
+    fi
     if [ "$owner" != "$$" ] && kill -0 "$owner" 2>/dev/null; then
       [ -n "$reported" ] || echo "taffrail: waiting for the build of process $owner ($lock) …" >&2
       reported=1
@@ -100,6 +108,7 @@ compile() {
   echo "taffrail: building for $(platform); the first build takes a few minutes …" >&2
   # Maven only adds to these directories, and would leave jars of other versions there.
   rm -rf "$home/standalone/target/lib" "$home/cli/target/lib"
+  sources >"$home/target/build.sources"
   forget_deleted_sources
   # shellcheck disable=SC2086
   run_maven -T 2 -Pquick -DskipTests $options -pl standalone,cli -am package
@@ -112,7 +121,7 @@ compile() {
   echo "  creating the startup cache" >&2
   make_start_cache "$start_cache" >"$dist/warm-up.log" 2>&1 </dev/null ||
     echo "taffrail: could not create the startup cache, so starts will be slower. See target/dist/warm-up.log" >&2
-  sources >"$built"
+  mv "$home/target/build.sources" "$built"
 }
 
 build() { # a command that tells whether the build is still needed once this process has the lock

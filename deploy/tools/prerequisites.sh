@@ -1,7 +1,6 @@
 # shellcheck shell=sh
 # Collects all missing prerequisites, then installs them or prints one command that does. Sourced after java.sh.
 
-NODE_NEEDED=20
 missing_names=
 missing_packages=
 # Prerequisites that the package manager does not have.
@@ -25,6 +24,33 @@ lacks() { # name, its packages for apt-get, dnf, apk and brew (`-` for none), ad
   fi
 }
 
+# The versions that the dashboard's bundler supports. With others, npm silently omits its native library.
+is_supported_node() ( # version, such as 20.19.2
+  major=${1%%.*} minor=${1#*.}
+  minor=${minor%%.*}
+  [ "$major" -gt 22 ] || { [ "$major" -eq 22 ] && [ "$minor" -ge 12 ]; } || { [ "$major" -eq 20 ] && [ "$minor" -ge 19 ]; }
+) 2>/dev/null
+
+check_node() {
+  node_name='Node.js 20.19+ or 22.12+' node_advice='download it from https://nodejs.org'
+  if has node; then
+    node_version=$(node --version 2>/dev/null || true)
+    if ! is_supported_node "${node_version#v}"; then
+      lacks "$node_name (found ${node_version:-no working version})" - - - node "$node_advice"
+      return
+    fi
+  else
+    # Debian 12 and Ubuntu 24.04 have Node.js 18. The download includes npm.
+    node_version=$(LC_ALL=C apt-cache policy nodejs 2>/dev/null | sed -n 's/^ *Candidate: \([0-9]\)/\1/p')
+    if [ -n "$node_version" ] && ! is_supported_node "$node_version"; then
+      lacks "$node_name" - - - node "$node_advice"
+      return
+    fi
+    lacks "$node_name" nodejs nodejs nodejs node "$node_advice"
+  fi
+  has npm || lacks npm npm npm npm node
+}
+
 check_build_tools() {
   if ! locate_java javac; then
     jdk=openjdk-$JAVA_NEEDED-jdk-headless
@@ -33,14 +59,7 @@ check_build_tools() {
     lacks "JDK $JAVA_NEEDED" "$jdk" "java-$JAVA_NEEDED-openjdk-devel" "openjdk$JAVA_NEEDED-jdk" openjdk 'download it from https://adoptium.net and set JAVA_HOME'
   fi
   has mvn || lacks Maven maven maven maven maven
-  if has node; then
-    node_major=$(node --version)
-    node_major=${node_major#v}
-    [ "${node_major%%.*}" -ge "$NODE_NEEDED" ] || lacks "Node.js $NODE_NEEDED (found $node_major)" - - - node 'download it from https://nodejs.org'
-  else
-    lacks "Node.js $NODE_NEEDED" nodejs nodejs nodejs node 'download it from https://nodejs.org'
-  fi
-  has npm || lacks npm npm npm npm node
+  check_node
 }
 
 install_command() { # prefix
@@ -68,7 +87,7 @@ require() { # the name of the calling script, a function that calls `lacks` for 
       echo "Install them with:"
       if [ "$(id -u)" -eq 0 ]; then echo "  $(install_command '')"; else echo "  $(install_command 'sudo ')"; fi
     fi
-    if [ -n "$missing_advice" ]; then printf 'Install by hand:\n%s' "$missing_advice"; fi
+    if [ -n "$missing_advice" ]; then printf 'Install manually:\n%s' "$missing_advice"; fi
   } >&2
   exit 1
 }
