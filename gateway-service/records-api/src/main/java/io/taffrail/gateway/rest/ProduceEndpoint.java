@@ -17,6 +17,7 @@ import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordForm;
 import io.taffrail.gateway.produce.TopicDirectory;
+import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
@@ -51,6 +52,7 @@ final class ProduceEndpoint {
     private final KeyedSender keyed;
     private final IntConsumer recordsIn;
     private final LineStream lineStream;
+    private final KnownSchemas schemas;
 
     /**
      * @param recordsIn counts the records that were taken
@@ -62,7 +64,9 @@ final class ProduceEndpoint {
             BodyReader bodies,
             BatchSender batches,
             KeyedSender keyed,
-            IntConsumer recordsIn) {
+            IntConsumer recordsIn,
+            KnownSchemas schemas) {
+        this.schemas = schemas;
         this.topics = topics;
         this.producer = producer;
         this.clock = clock;
@@ -97,7 +101,9 @@ final class ProduceEndpoint {
                 takeBody(key, body);
                 single(call, topic, record(call, body.bytes()), key);
             }
-        } else if (key == null && call.request().getContentLengthLong() < 0) {
+        } else if (key == null
+                && call.request().getContentLengthLong() < 0
+                && RequestedEncoding.of(call, schemas).areAbsent()) {
             lineStream.run(call, topic);
         } else {
             lines(call, topic, key);
@@ -176,8 +182,9 @@ final class ProduceEndpoint {
         };
     }
 
-    private void single(HttpCall call, TopicImage topic, NewRecord record, @Nullable RequestKey key)
+    private void single(HttpCall call, TopicImage topic, NewRecord given, @Nullable RequestKey key)
             throws IOException, InterruptedException {
+        NewRecord record = RequestedEncoding.of(call, schemas).encode(given);
         if (key != null) {
             answerSingle(call, topic.name(), record, keyed.send(call, key, topic, List.of(record)));
             return;
@@ -301,8 +308,10 @@ final class ProduceEndpoint {
             TopicImage topic,
             Acks acks,
             @Nullable RequestKey key,
-            Supplier<RecordSource> records)
+            Supplier<RecordSource> given)
             throws InterruptedException {
+        Supplier<RecordSource> records =
+                () -> RequestedEncoding.of(call, schemas).encode(given.get());
         if (key != null) {
             return batches.sendOnce(call, key, records.get(), () -> topic);
         }

@@ -61,6 +61,10 @@ public final class RecordsDescription implements OpenApiCustomizer {
                         .addParametersItem(query("key", "the record's key"))
                         .addParametersItem(query("key_format", "int or long, for a numeric key"))
                         .addParametersItem(
+                                query("key_schema_id", "the schema that encodes the key"))
+                        .addParametersItem(
+                                query("value_schema_id", "the schema that encodes the value"))
+                        .addParametersItem(
                                 query(
                                         "partition",
                                         "the partition to append to; by default it is derived from the key"))

@@ -351,7 +351,7 @@ final class TableWrites {
                             timestampMs == null ? clock.nowMs() : timestampMs);
             // Another form of the key would be another key.
             RecordForm now = latest == null ? form : form.withStoredKey();
-            return now.encode(record);
+            return now.encode(RequestedEncoding.of(call, schemas).encodeValue(record));
         }
 
         private TableWrite write(NewRecord record) throws InterruptedException {

@@ -79,10 +79,12 @@ public final class TopicsServlet extends HttpServlet {
                         .serviceLevelObjectives(Buckets.REQUESTS)
                         .register(meters);
         var batches = new BatchSender(topics, producer, bodies.memory(), keyed, recordsIn);
-        this.produce =
-                new ProduceEndpoint(topics, producer, clock, bodies, batches, keyed, recordsIn);
+
         PartitionReader reader = subscriptions.fetches().reader();
         KnownSchemas schemas = subscriptions.fetches().schemas();
+        this.produce =
+                new ProduceEndpoint(
+                        topics, producer, clock, bodies, batches, keyed, recordsIn, schemas);
         var searches =
                 new SearchEndpoint(
                         subscriptions,
