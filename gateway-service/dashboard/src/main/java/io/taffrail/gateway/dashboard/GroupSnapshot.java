@@ -233,6 +233,11 @@ record GroupSnapshot(
                         .orElse(null);
     }
 
+    /** Whether every group was measured. The snapshot with time 0 stands for none. */
+    boolean isComplete() {
+        return atMs != 0 && groups.values().stream().allMatch(GroupEntry::isMeasured);
+    }
+
     /** The groups with a lag or an offset in a topic, with their lags in that topic only. */
     Map<String, List<Lag>> readersOf(String topic) {
         Map<String, List<Lag>> readers = new TreeMap<>();

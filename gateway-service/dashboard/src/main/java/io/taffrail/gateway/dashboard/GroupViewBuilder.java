@@ -105,7 +105,8 @@ final class GroupViewBuilder {
                         .toList(),
                 finding == null ? null : finding.problem(),
                 entry == null ? null : Rounding.tenths(entry.readPerS()),
-                entry == null ? null : Rounding.tenths(entry.writtenPerS()));
+                entry == null ? null : Rounding.tenths(entry.writtenPerS()),
+                entry != null && entry.isMeasured());
     }
 
     private static Position position(

@@ -41,6 +41,8 @@ public final class GroupViews {
      * @param readPerS records that it reads per second, by its committed offsets of the last half
      *     minute; null when not measured yet
      * @param writtenPerS records that producers write to its partitions per second
+     * @param measured false if the last snapshot did not measure the group, so that its standing
+     *     and rates are unknown
      */
     public record GroupDetail(
             String group,
@@ -53,7 +55,8 @@ public final class GroupViews {
             List<Position> partitions,
             @Nullable Problem standing,
             @Nullable Double readPerS,
-            @Nullable Double writtenPerS) {}
+            @Nullable Double writtenPerS,
+            boolean measured) {}
 
     /**
      * @param instanceId {@code group.instance.id}, or null

@@ -94,7 +94,7 @@ record TopicViewBuilder(
                 topic.id().toString(),
                 topic.internal(),
                 topic.partitions().size(),
-                topic.partitions().getFirst().replicas().size(),
+                topic.partitions().getFirst().targetReplicas().size(),
                 trouble.underReplicated(),
                 trouble.offline(),
                 measured == null ? null : measured.sizeBytes(),
@@ -154,7 +154,11 @@ record TopicViewBuilder(
                                 Long.toString(lags.stream().mapToLong(Lag::records).sum()),
                                 Rounding.tenths(GroupSnapshot.longest(lags, groups.atMs())))));
         return TopicDetail.of(
-                topic(topic), partitions, groupViews, ViewRights.allowed(access, topic.name()));
+                topic(topic),
+                partitions,
+                groupViews,
+                groups.isComplete(),
+                ViewRights.allowed(access, topic.name()));
     }
 
     private static String state(GroupSnapshot groups, String name) {

@@ -50,6 +50,7 @@ public final class TopicViews {
      * A topic with its partitions and the groups that read it: the fields of {@link Topic}, and
      * more.
      *
+     * @param groupsComplete false if some groups are not measured, and so may be missing
      * @param allowed what the caller may do with it
      */
     public record TopicDetail(
@@ -69,12 +70,14 @@ public final class TopicViews {
             @Nullable TopicLag worstLag,
             Map<Integer, Partition> partitionsById,
             Map<String, Reader> groups,
+            boolean groupsComplete,
             List<Operation> allowed) {
 
         static TopicDetail of(
                 Topic topic,
                 Map<Integer, Partition> partitions,
                 Map<String, Reader> groups,
+                boolean groupsComplete,
                 List<Operation> allowed) {
             return new TopicDetail(
                     topic.name(),
@@ -93,6 +96,7 @@ public final class TopicViews {
                     topic.worstLag(),
                     partitions,
                     groups,
+                    groupsComplete,
                     allowed);
         }
     }

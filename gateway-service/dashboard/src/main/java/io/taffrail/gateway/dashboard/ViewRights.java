@@ -174,6 +174,7 @@ public final class ViewRights {
                                 .toList(),
                         all.standing(),
                         all.readPerS(),
-                        all.writtenPerS());
+                        all.writtenPerS(),
+                        all.measured());
     }
 }

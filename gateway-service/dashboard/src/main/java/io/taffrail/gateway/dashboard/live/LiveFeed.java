@@ -9,7 +9,7 @@ interface LiveFeed {
     interface Viewer {
 
         /**
-         * @param type snapshot, delta or append
+         * @param type snapshot, delta, append or stale
          * @param json the data, shared by all viewers
          */
         void update(String type, byte[] json);

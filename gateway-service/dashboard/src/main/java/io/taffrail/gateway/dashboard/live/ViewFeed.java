@@ -26,6 +26,9 @@ final class ViewFeed implements LiveFeed {
     private static final Logger LOG = LoggerFactory.getLogger(ViewFeed.class);
     private static final JsonMapper JSON = JsonMapper.shared();
 
+    /** After this many consecutive failures, viewers are told that their data is stale. */
+    private static final int FAILURES_UNTIL_STALE = 3;
+
     private final Channel channel;
     private final CallerAccess caller;
     private final Dashboard dashboard;
@@ -34,6 +37,8 @@ final class ViewFeed implements LiveFeed {
     // Guarded by this.
     private final Map<Viewer, Boolean> viewers = new LinkedHashMap<>();
     private @Nullable JsonNode newest;
+    private int failures;
+    private byte @Nullable [] staleNotice;
 
     /**
      * @param caller who sees it; all viewers see the same
@@ -50,6 +55,9 @@ final class ViewFeed implements LiveFeed {
         viewers.put(viewer, known != null);
         if (known != null) {
             viewer.update("snapshot", JSON.writeValueAsBytes(known));
+            if (staleNotice != null) {
+                viewer.update("stale", staleNotice);
+            }
         }
     }
 
@@ -83,19 +91,37 @@ final class ViewFeed implements LiveFeed {
                     });
         } catch (RuntimeException failure) {
             isUnderWay.set(false);
-            LOG.error("building the view failed for {}", channel, failure);
+            take(null, failure);
         }
     }
 
     private synchronized void take(@Nullable Answer<?> answer, @Nullable Throwable failure) {
         switch (answer) {
-            case null -> LOG.error("building the view failed for {}", channel, failure);
+            case null -> {
+                LOG.error("building the view failed for {}", channel, failure);
+                countFailure("internal error in the gateway; see its log");
+            }
             case Answer.Given<?> given -> publish(JSON.valueToTree(given.value()));
             case Answer.Refused<?> refused -> refuse(refused.rejected());
         }
     }
 
+    private void countFailure(String detail) {
+        if (newest == null || ++failures != FAILURES_UNTIL_STALE) {
+            return;
+        }
+        byte[] notice = JSON.writeValueAsBytes(Map.of("detail", detail));
+        staleNotice = notice;
+        viewers.keySet().forEach(viewer -> viewer.update("stale", notice));
+    }
+
     private void publish(JsonNode now) {
+        if (staleNotice != null) {
+            // A snapshot tells viewers that their data is current again.
+            viewers.replaceAll((_, _) -> false);
+            staleNotice = null;
+        }
+        failures = 0;
         JsonNode before = newest;
         newest = now;
         List<Update> updates = before == null ? List.of() : Update.between(channel, before, now);
@@ -142,5 +168,6 @@ final class ViewFeed implements LiveFeed {
             viewers.remove(viewer);
             viewer.end(why);
         });
+        countFailure(why.message());
     }
 }

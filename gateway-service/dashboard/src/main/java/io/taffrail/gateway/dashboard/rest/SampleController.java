@@ -86,10 +86,7 @@ public final class SampleController {
                 topic);
     }
 
-    /**
-     * How many records a topic received in each interval, computed from offsets without reading
-     * records.
-     */
+    /** How many records a topic received in each interval. */
     @GetMapping("/topics/{topic}/volume")
     Volume volume(
             @PathVariable("topic") String topic,

@@ -2,12 +2,14 @@ package io.taffrail.gateway.dashboard.sample;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterMetadata;
+import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,8 +17,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Counts the records that a topic received in each interval. Only offsets are looked up; no record
- * is read.
+ * Counts the records that a topic received in each interval. It looks up offsets, and reads batch
+ * headers if there are few enough.
  */
 public final class VolumeCounter {
 
@@ -24,6 +26,9 @@ public final class VolumeCounter {
 
     /** Limits the lookups of a request: topics with many partitions get fewer, longer intervals. */
     private static final int LOOKUPS_MAX = 24_000;
+
+    /** Above this, reading the batches would probably reach its limit. */
+    private static final long EXACT_OFFSETS_MAX = 100_000;
 
     private final ClusterMetadata metadata;
     private final PartitionReader reader;
@@ -40,8 +45,11 @@ public final class VolumeCounter {
      *     offset with a timestamp at or after it (KIP-79), so records with timestamps out of order
      *     may be counted in a neighbouring interval
      * @param unknown partitions without an answer; they are not counted
+     * @param exact false if the counts are differences of offsets, which include transaction
+     *     markers, and aborted and compacted records
      */
-    public record Volume(long fromMs, long bucketMs, List<Long> records, List<Integer> unknown) {}
+    public record Volume(
+            long fromMs, long bucketMs, List<Long> records, List<Integer> unknown, boolean exact) {}
 
     /**
      * Looks up the offsets at each border.
@@ -72,22 +80,23 @@ public final class VolumeCounter {
             borders.add(reader.offsets(partitions, borderMs));
         }
         return CompletableFuture.allOf(borders.toArray(new CompletableFuture<?>[0]))
-                .thenApply(_ ->
-                        Answer.of(
-                                volume(
-                                        fromMs,
-                                        bucketMs,
-                                        partitions,
-                                        borders.stream().map(CompletableFuture::join).toList())));
+                .thenCompose(_ ->
+                        volume(
+                                fromMs,
+                                bucketMs,
+                                partitions,
+                                borders.stream().map(CompletableFuture::join).toList()))
+                .thenApply(Answer::of);
     }
 
-    private static Volume volume(
+    private CompletableFuture<Volume> volume(
             long fromMs,
             long bucketMs,
             List<TopicPartition> partitions,
             List<Map<TopicPartition, Answer<Long>>> borders) {
         long[] records = new long[borders.size() - 1];
         Set<Integer> unknown = new TreeSet<>();
+        Map<TopicPartition, long[]> known = new HashMap<>();
         for (TopicPartition partition : partitions) {
             long[] offsets = new long[borders.size()];
             boolean isKnown = true;
@@ -102,12 +111,23 @@ public final class VolumeCounter {
                 unknown.add(partition.partition());
                 continue;
             }
+            known.put(partition, offsets);
             for (int bucket = 0; bucket < records.length; bucket++) {
                 // An end offset may be lower when another leader answered.
                 records[bucket] += Math.max(0, offsets[bucket + 1] - offsets[bucket]);
             }
         }
-        return new Volume(
-                fromMs, bucketMs, Arrays.stream(records).boxed().toList(), List.copyOf(unknown));
+        long[] counted = new long[records.length];
+        CompletableFuture<Boolean> isExact =
+                Arrays.stream(records).sum() > EXACT_OFFSETS_MAX
+                        ? CompletableFuture.completedFuture(false)
+                        : new BatchCount(reader.of(Isolation.COMMITTED), known, counted).run();
+        return isExact.thenApply(exact ->
+                new Volume(
+                        fromMs,
+                        bucketMs,
+                        Arrays.stream(exact ? counted : records).boxed().toList(),
+                        List.copyOf(unknown),
+                        exact));
     }
 }
