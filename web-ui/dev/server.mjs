@@ -10,6 +10,7 @@ import { answer, encoded, record } from "./mock/publicApi.mjs";
 import { changeConnector, connectors } from "./mock/connectors.mjs";
 import { drill } from "./mock/drill.mjs";
 import { follow } from "./mock/journey.mjs";
+import { plan } from "./mock/plans.mjs";
 import { keySample, volume } from "./mock/samples.mjs";
 import { registry, suggestion } from "./mock/schemas.mjs";
 import { search } from "./mock/search.mjs";
@@ -63,6 +64,7 @@ const vite = process.argv.includes("--watch") ? await (await import("vite")).cre
 
 const server = createServer(async (request, response) => {
   const url = new URL(request.url, `http://localhost:${PORT}`);
+  if (url.searchParams.has("dry_run") && !/records:delete|offsets:reset|topic-definitions/.test(url.pathname)) return reply(response, 200, plan(url, await bodyOf(request)));
   if (url.pathname.startsWith("/ui/v1/")) {
     const [, , , kind, name, leaf] = url.pathname.split("/");
     if (leaf === "follow" && request.method === "POST") return void follow(decodeURIComponent(name), keyOf(request), await bodyOf(request), response);

@@ -101,7 +101,7 @@ const STEPS = {
   },
   "and is refused the other topic in words": async () => {
     await page.goto(`${url}/ui/topics/salaries/partitions`);
-    await page.getByRole("alert").getByText(/User:alice may not DESCRIBE topic salaries/).waitFor();
+    await page.getByRole("alert").getByText(/User:alice is not authorized to DESCRIBE topic salaries/).waitFor();
   },
   "and is asked to sign in again once there is another password": async () => {
     const headers = { Authorization: `Basic ${btoa(`${admin.user}:${admin.password}`)}`, "Content-Type": "application/json" };

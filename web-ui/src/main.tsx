@@ -1,10 +1,10 @@
 import "./design/tokens.css";
 import "./design/base.css";
-import { QueryCache, QueryClient, QueryClientProvider } from "@tanstack/react-query";
+import { MutationCache, QueryCache, QueryClient, QueryClientProvider } from "@tanstack/react-query";
 import { RouterProvider } from "@tanstack/react-router";
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
-import { Refused } from "./api/http";
+import { isPermanent, problemFrom, Refused } from "./api/http";
 import { router } from "./app/router";
 import { LiveConnection } from "./live/connection";
 import { browser, Feeds } from "./live/feeds";
@@ -21,10 +21,13 @@ function onError(error: Error): void {
 
 const queries: QueryClient = new QueryClient({
   queryCache: new QueryCache({ onError }),
+  mutationCache: new MutationCache({ onError }),
   defaultOptions: {
     queries: {
       // A refused request is not repeated; one without an answer is.
-      retry: (failures, error) => failures < RETRIES_MAX && !(error instanceof Refused && error.problem.status >= 400 && error.problem.status < 500),
+      retry: (failures, error) => failures < RETRIES_MAX && !isPermanent(problemFrom(error)),
+      // A gateway on this machine is reachable while the browser is offline.
+      networkMode: "always",
       refetchOnWindowFocus: false,
     },
   },

@@ -7,7 +7,7 @@ import { pageName } from "../src/app/Shell";
 import { pathOf, seriesNames } from "../src/live/feeds";
 
 /** Kafka takes any text for a group's name. */
-const GROUPS = ["team/app", "a;b", "a,b", "two words", "50%", "%2F", "what?", "a#b", "é€ 😀", "a+b", "a&b=c", "a\\b", "//x", "a:b", ".", "..", "~..", "..."];
+const GROUPS = ["team/app", "a;b", "a,b", "two words", "50%", "%2F", "what?", "a#b", "é€ 😀", "a+b", "a&b=c", "a\\b", "//x", "a:b", ".", "..", "~..", "...", "billing ", " billing", "billing ~", "tab\t"];
 
 describe("a group", () => {
   it.each(GROUPS)("has a page of its own, whatever it is called: %s", (group) => {

@@ -2,11 +2,11 @@ import { execFileSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 import { asCurl } from "../src/api/admin";
 import type { BrokerSetting } from "../src/api/brokerSettings";
-import { exactly } from "../src/api/recordDeletion";
 import { importTopics } from "../src/api/topicFiles";
-import { commonValue, defaultOf, differingValues, isSetHere, isShown, settingRows, valueOfAll, valueWithout, withOwnValue } from "../src/pages/settings/settingRows";
+import { grouped } from "../src/format/numbers";
+import { commonValue, defaultOf, differingValues, isShown, overrideOf, settingRows, valueOfAll, valueWithout, withOwnValue } from "../src/pages/settings/settingRows";
 import { firstKept } from "../src/pages/topic/PurgeTopic";
-import { inWords } from "../src/pages/topic/settingWords";
+import { inWords, mayDeleteRecords } from "../src/pages/topic/settingWords";
 import { readSettings, writeSettings } from "../src/pages/topics/settingLines";
 
 describe("settings in a text", () => {
@@ -27,20 +27,24 @@ describe("what stays on local disks", () => {
   );
 });
 
+describe("a setting change", () => {
+  it.each([
+    ["retention.ms", "604800000", "7", true], ["retention.bytes", "-1", "100", true], ["log.retention.hours", "168", "1", true], ["cleanup.policy", "compact", "delete", true],
+    ["retention.ms", "7", "604800000", false], ["retention.ms", "7", "-1", false], ["local.retention.ms", "100", "7", false], ["segment.ms", "100", "7", false],
+  ])("of %s from %s to %s can delete records: %s", (name, before, after, deletes) => expect(mayDeleteRecords(name, before, after)).toBe(deletes));
+});
+
 describe("the largest number", () => {
   it.each([["flush.ms", "never"], ["flush.messages", "never"], ["leader.replication.throttled.rate", "unlimited"]])("of %s is %s", (name, words) => expect(inWords(name, "9223372036854775807")).toBe(words));
 });
 
 describe("a deletion of records", () => {
-  it.each([["all", "", "latest"], ["offset", " 42 ", "42"], ["offset", "-1", null], ["offset", "", null], ["time", "10m", "10m"], ["time", "soon", null], ["time", "2026-11-21T09:00:00Z", "2026-11-21T09:00:00.000Z"]] as const)(
+  it.each([["all", "", "latest"], ["offset", " 42 ", "42"], ["offset", "-1", null], ["offset", "", null], ["time", "10m", "10m"], ["time", "soon", null], ["time", "2026-11-21T09:00:00Z", "2026-11-21T09:00:00Z"]] as const)(
     "%s %j begins to keep at %s",
     (until, detail, word) => expect(firstKept(until, detail, 0)).toBe(word),
   );
 
-  it("is about exactly what was counted", () => {
-    const log = (partition_id: number, new_start_offset: number, records_count: number) => ({ partition_id, log_start_offset: 0, log_end_offset: 9, new_start_offset, records_count });
-    expect(exactly("orders", { dry_run: true, records_count: 12, data: [log(0, 5, 5), log(1, 0, 0), log(2, 7, 7)] })).toBe("orders:0=5,2=7");
-  });
+  it("accepts an offset as the dashboard displays it", () => expect(firstKept("offset", grouped(1_234_567), 0)).toBe("1234567"));
 });
 
 describe("a file", () => {
@@ -76,7 +80,7 @@ describe("the settings of brokers", () => {
   it("tell what holds after a reset", () => {
     const { about } = rows[0]!;
     expect([valueWithout(about, "1"), valueWithout(about, undefined), defaultOf(about)]).toEqual(["3", "1", "1"]);
-    expect([isSetHere(about, "1"), isSetHere(about, undefined), isSetHere(rows[1]!.about, "1")]).toEqual([true, true, false]);
+    expect([overrideOf(about, "1"), overrideOf(about, undefined), overrideOf(rows[1]!.about, "1")].map((value) => value !== null)).toEqual([true, true, false]);
   });
 
   it("are found by their name or by what is said of them", () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { RecordPage, StoredRecord } from "../src/api/records";
+import { csvField } from "../src/format/csv";
 import { stored } from "./stored";
 import { fileHead, fileLines, jsonOfStored, leftOf, placesOf, readOn } from "../src/pages/topic/recordExport";
 import { PLAIN, read } from "../src/decode/reading";
@@ -79,13 +80,18 @@ describe("a file", () => {
     );
   });
 
+  it("has no CSV cell that a spreadsheet evaluates", () => expect(["=1+1", "@a", "-x", "-1.5"].map(csvField)).toEqual(["'=1+1", "'@a", "'-x", "-1.5"]));
+
+  it("has no timestamp for a record without one", () => expect(JSON.parse(fileLines("jsonl", [record(0, 1, { timestamp: "1969-12-31T23:59:59.999Z" })], reader)).timestamp).toBeNull());
+
   it("is one record a line as JSON", () => {
     expect(fileLines("jsonl", [record(0, 1), record(0, 2)], reader).trimEnd().split("\n").map((line) => JSON.parse(line).offset)).toEqual([1, 2]);
   });
 
   it("has JSON from which the same bytes are produced again", () => {
-    const json = (bytes: string | Uint8Array) => jsonOfStored({ json: JSON.stringify({ base64: Buffer.from(bytes as string).toString("base64") }) });
-    expect([json('{"id": 9007199254740993}'), json("1.10"), json("hello")]).toEqual(['{"id":9007199254740993}', "1.10", '"hello"']);
+    const json = (bytes: string | Uint8Array) => jsonOfStored({ base64: Buffer.from(bytes as string).toString("base64") });
+    expect(JSON.parse(json('{"id": 7}'))).toBe('{"id": 7}');
+    expect([json('{"id":9007199254740993}'), json("1.10"), json("hello")]).toEqual(['{"id":9007199254740993}', "1.10", '"hello"']);
     // Each of these would be another value if it stood there as it is.
     expect([json("null"), json('"quoted"'), json('{"base64":"AA=="}'), json("7\n"), json(Uint8Array.of(255))]).toEqual(['"null"', '"\\"quoted\\""', '"{\\"base64\\":\\"AA==\\"}"', '"7\\n"', '{"base64":"/w=="}']);
     expect(jsonOfStored(null)).toBe("null");

@@ -2,12 +2,14 @@ import { execFileSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 import { asCurl, resetOffsets } from "../src/api/admin";
 import { readPath, type StoredRecord } from "../src/api/records";
+import { taffrail } from "../src/format/shell";
 import { resetWord } from "../src/pages/groups/ResetOffsets";
+import { draftOf, requestOf } from "../src/pages/playground/draft";
 import { produceSnippet } from "../src/pages/playground/snippets";
 import { withNewest } from "../src/pages/playground/arrivalOrder";
 import { inWords } from "../src/pages/topic/settingWords";
 import { parseFrom, writeFrom } from "../src/pages/topic/startAt";
-import { jsonOfStored } from "../src/pages/topic/recordExport";
+import { fileLines } from "../src/pages/topic/recordExport";
 import { TailBuffer } from "../src/pages/topic/tailBuffer";
 import { stored } from "./stored";
 
@@ -42,12 +44,19 @@ describe("a record with a schema", () => {
   const encoded = stored({ value: { base64: "AAAAAAEC" }, value_schema_id: 1, value_json: { orderId: 1 } });
 
   it("is read as the JSON that it stands for, and its bytes as they are stored", () => {
-    expect(encoded.value).toEqual({ json: '{"orderId":1}' });
-    expect(encoded.storedValue).toEqual({ json: '{"base64":"AAAAAAEC"}' });
-    expect(encoded.value_schema_id).toBe(1);
+    expect(encoded.decodedValue).toEqual({ schemaId: 1, json: '{"orderId":1}' });
+    expect(encoded.value).toEqual({ base64: "AAAAAAEC" });
   });
 
-  it("is exported as JSON that can be produced again", () => expect(jsonOfStored(encoded.value)).toBe('{"orderId":1}'));
+  it("is exported with its bytes and its schema id", () => {
+    expect(JSON.parse(fileLines("jsonl", [encoded], undefined as never))).toMatchObject({ value: { base64: "AAAAAAEC" }, value_schema_id: 1, value_json: { orderId: 1 } });
+  });
+
+  it("is produced again as its bytes, or with the same schema after an edit", () => {
+    const draft = draftOf(encoded);
+    expect(requestOf("t", draft).body).toContain('"value":{"base64":"AAAAAAEC"}');
+    expect(requestOf("t", { ...draft, value: { ...draft.value!, text: '{"orderId":2}' } }).path).toBe("/topics/t/records?mode=record&value_schema_id=1");
+  });
 });
 
 describe("records that arrive", () => {
@@ -103,6 +112,14 @@ describe("a command that is shown", () => {
     expect(heard).toEqual(["-d", nasty, "-H", "Kafka-Key: o'k", "http://localhost:8080/topics/t%201/records"]);
   });
 
+  it("passes every name to taffrail as one argument, and never as an option", () => {
+    const heard = (line: string) => execFileSync("sh", ["-c", line.replace("./taffrail", "printf '%s\\0'")], { encoding: "utf8" }).split("\0").slice(0, -1);
+    expect(heard(taffrail("group reset", [nasty], { "--to": "-100", "-t": "a b", "--execute": true, "--all": false }))).toEqual(["group", "reset", nasty, "--to=-100", "-t", "a b", "--execute"]);
+    expect(heard(taffrail("group delete", ["--all"]))).toEqual(["group", "delete", "--", "--all"]);
+  });
+
+  it("never makes curl read a file", () => expect(asCurl({ method: "PUT", path: "/k", text: "@ada" }, "http://h")).toBe("curl -X PUT --data-raw @ada http://h/k"));
+
   it("is the request that the button sends", () => {
     const line = asCurl(resetOffsets("c1", "it's", "-100", ["orders"]), "http://h");
     const heard = execFileSync("sh", ["-c", line.replace(/^curl/, "printf '%s\\n'")], { encoding: "utf8" }).trimEnd().split("\n");
@@ -112,9 +129,9 @@ describe("a command that is shown", () => {
 
 describe("where a group goes on", () => {
   it.each([
-    ["earliest", "", "earliest"], ["time", "1h", "1h"], ["time", "PT1H", "PT1H"], ["time", "2026-11-21T09:00:00Z", "@2026-11-21T09:00:00Z"], ["shift", "-100", "-100"], ["shift", "100", null],
-    ["offset", "42", "42"], ["offset", "-1", null], ["group", "billing", "group:billing"], ["group", " ", null], ["time", "", null],
-  ] as const)("%s %s is written %s", (target, detail, word) => expect(resetWord(target, detail)).toBe(word));
+    ["earliest", "", "earliest"], ["time", "1h", "1h"], ["time", "PT1H", "PT1H"], ["time", "2026-11-21T09:00:00Z", "2026-11-21T09:00:00Z"], ["time", "2026-11-21 09:00", new Date(2026, 10, 21, 9).toISOString()], ["shift", "-100", "-100"], ["shift", "100", null],
+    ["offset", "42", "42"], ["offset", "1\u202f234", "1234"], ["offset", "1 2", null], ["group", "billing ", "group:billing "], ["offset", "-1", null], ["group", "billing", "group:billing"], ["group", " ", null], ["time", "", null],
+  ] as const)("%s %s is written %s", (target, detail, word) => expect(resetWord(target, detail, 0)).toBe(word));
 });
 
 describe("a setting", () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { placeOf } from "../src/api/schemas";
 import { differences, lineDifferences, readable } from "../src/schema/differences";
-import { fieldsOf } from "../src/schema/fields";
+import { FIELDS_MAX, fieldsOf } from "../src/schema/fields";
 import { draftIn } from "../src/schema/file";
 import { readReferences, writeReferences } from "../src/schema/references";
 
@@ -43,8 +43,19 @@ describe("the fields of a schema", () => {
       definitions: { Node: { type: ["object", "null"], properties: { parent: { $ref: "#/definitions/Node" } } } },
     };
     const found = words("JSON", JSON.stringify(schema));
-    expect(found?.slice(0, 6)).toEqual([": closed object", "id: integer, minimum 1, required", 'size: "S" or "L", optional', "labels: map of string, optional", "parent: Node, optional", "parent.parent: Node, optional"]);
-    expect(found?.length).toBeLessThan(30);
+    expect(found?.slice(0, 6)).toEqual([": closed object", "id: integer, minimum 1, required", 'size: "S" or "L", optional', "labels: map of string, optional", "parent: Node (object or null), optional", "parent.parent: Node (object or null), optional"]);
+    expect(found).toHaveLength(6);
+  });
+
+  it("are limited when references multiply", () => {
+    const next = (level: number) => ({ $ref: `#/definitions/T${level}` });
+    const definitions = Object.fromEntries(Array.from({ length: 40 }, (_, level) => [`T${level}`, { properties: { a: next(level + 1), b: next(level + 1) } }]));
+    expect(words("JSON", JSON.stringify({ ...next(0), definitions }))).toHaveLength(FIELDS_MAX);
+  });
+
+  it("have exact 64-bit defaults and limits", () => {
+    expect(words("AVRO", '{"type":"record","name":"R","fields":[{"name":"n","type":"long","default":9223372036854775807}]}')?.[1]).toBe("n: long, default 9223372036854775807");
+    expect(words("JSON", '{"type":"integer","maximum":9223372036854775807}')).toEqual([": integer, maximum 9223372036854775807"]);
   });
 
   it("have numbers in Protobuf", () => {

@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { parseWithRecords } from "../src/api/records";
-import { datum, elementsOf, indented, inOneLine, jsonOf, membersOf } from "../src/json/source";
+import { textOf } from "../src/decode/bytes";
+import { datum, elementsOf, indented, inOneLine, membersOf } from "../src/json/source";
 import { asStored, piecesOf, preview } from "../src/decode/layout";
-import { PLAIN, read } from "../src/decode/reading";
+import { bytesOf, PLAIN, read } from "../src/decode/reading";
 
 /** Each of these is another after JSON.parse and JSON.stringify. */
 const FRAGILE = ["9007199254740993", "1.10", "1e400", "-0", '{"b":1,"2":0,"1":0,"b":2}', '{"__proto__":{"a":1}}', '["\\u00e9\\/",0.30000000000000004]'];
@@ -15,7 +16,7 @@ describe("what users stored", () => {
     const record = records![0]!;
     const value = read(record.value, PLAIN.auto);
     expect([next, record.offset]).toEqual(["t:0=8", 7]);
-    expect([preview(value), asStored(value), jsonOf(record.key), inOneLine([...piecesOf(value)].join("")), record.headers.json]).toEqual([json, json, json, json, `{"h":${json}}`]);
+    expect([preview(value), asStored(value), textOf(bytesOf(record.key)!), inOneLine([...piecesOf(value)].join("")), record.headers.json]).toEqual([json, json, json, json, `{"h":${json}}`]);
   });
 
   it("is text where it is text, and nothing where it is nothing", () => {

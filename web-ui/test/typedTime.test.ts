@@ -13,9 +13,14 @@ describe("a time that is typed", () => {
     ["2026-12-23 21:04:05.6", local(2026, 12, 23, 21, 4, 5, 600)],
     ["2026-12-23T21:04", local(2026, 12, 23, 21, 4)],
     ["2026-12-23", local(2026, 12, 23)],
-    ["2026-12-23T21:04:00Z", "2026-12-23T21:04:00.000Z"],
-    ["2026-12-23 21:04:00+01:00", "2026-12-23T20:04:00.000Z"],
-    ["1795000000000", new Date(1_795_000_000_000).toISOString()],
+    ["2026-12-23T21:04:00Z", "2026-12-23T21:04:00Z"],
+    ["2026-12-23 21:04:00+01:00", "2026-12-23 21:04:00+01:00"],
+    ["1795000000000", "@1795000000000"],
+    // The gateway rejects this one, and names seconds as the likely unit.
+    ["1795000000", "@1795000000"],
+    ["1h30m", "1h30m"],
+    ["-2w", "-2w"],
+    ["PT10M", "PT10M"],
     [" 9:05 ", local(2026, 12, 23, 9, 5)],
     ["10m", "10m"],
     ["2d", "2d"],
@@ -23,11 +28,11 @@ describe("a time that is typed", () => {
 
   it("is yesterday's where today's is still to come", () => expect(readTime("21:04", NOW_MS)).toBe(local(2026, 12, 22, 21, 4)));
 
-  it.each(["", "soon", "25:00", "2026-13-01", "2026-02-30", "2026-12-23 9", "42", "10 minutes"])("%s is none", (typed) => expect(readTime(typed, NOW_MS)).toBeNull());
+  it.each(["", "soon", "25:00", "2026-13-01", "2026-02-30", "2026-12-23 9", "-42", "10 minutes"])("%s is none", (typed) => expect(readTime(typed, NOW_MS)).toBeNull());
 
-  it("includes a day that a range ends with, and counts a duration back from now", () => {
+  it("includes a day that a range ends with", () => {
     expect(readTime("2026-12-23", NOW_MS, true)).toBe(local(2026, 12, 24));
-    expect(readTime("10m", NOW_MS, true)).toBe(local(2026, 12, 23, 18, 20));
+    expect(readTime("10m", NOW_MS, true)).toBe("10m");
   });
 });
 

@@ -48,7 +48,7 @@ function page(socket: FakeSocket, later: (ms: number, run: () => void) => () => 
         </FeedsContext>,
       ),
     );
-  return { box, show };
+  return { box, show, feeds };
 }
 
 describe("a part of a page that is live", () => {
@@ -111,6 +111,33 @@ describe("a part of a page that is live", () => {
     await vi.waitFor(() => expect(box.textContent).toBe("fresh 0"), PATIENCE);
     await act(async () => socket.tells({ id, seq: 1, type: "delta", data: { size: 3 } }));
     await vi.waitFor(() => expect(box.textContent).toBe("fresh 3"), PATIENCE);
+  });
+
+  it("forgets an error when the page returns to a topic that was created meanwhile", async () => {
+    const socket = new FakeSocket();
+    const { box, show } = page(socket);
+    act(() => socket.onopen?.(undefined as never));
+    await show(["fresh"]);
+    await act(async () => socket.tells({ id: socket.said[0]!.id, type: "error", problem: { title: "Not found", status: 404, detail: "there is no topic fresh" } }));
+    await show(["other"]);
+    await show(["fresh"]);
+    await act(async () => socket.tells({ id: socket.said.at(-1)!.id, seq: 0, type: "snapshot", data: { name: "fresh", size: 0 } }));
+
+    await vi.waitFor(() => expect(box.textContent).toBe("fresh 0"), PATIENCE);
+  });
+
+  it("is stale from the gateway's notice until the next snapshot", async () => {
+    const socket = new FakeSocket();
+    const { show, feeds } = page(socket);
+    act(() => socket.onopen?.(undefined as never));
+    await show(["orders"]);
+    const { id } = socket.said[0]!;
+    await act(async () => socket.tells({ id, seq: 0, type: "snapshot", data: { name: "orders", size: 1 } }));
+    await act(async () => socket.tells({ id, seq: 1, type: "stale", data: { detail: "no leader" } }));
+    expect(feeds.staleReason()).toBe("no leader");
+
+    await act(async () => socket.tells({ id, seq: 2, type: "snapshot", data: { name: "orders", size: 2 } }));
+    expect(feeds.staleReason()).toBeNull();
   });
 
   it("asks by itself while there is no connection", async () => {

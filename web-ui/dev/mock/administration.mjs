@@ -1,4 +1,5 @@
 // Definitions of topics, deletions of records and settings of brokers, as the public API has them.
+import { PLAN_ID } from "./plans.mjs";
 import { brokers, changed, partitionsOf, topic, topicNames } from "./world.mjs";
 
 const BROKER_SETTINGS = [
@@ -34,7 +35,7 @@ function imported(text, isDryRun) {
     if (isNew && !isDryRun) changed.made.push(wanted.name);
   }
   const created = data.filter((each) => each.is_new).length;
-  return { dry_run: isDryRun, created_count: created, changed_count: data.length - created, unchanged_count: (file.topics ?? [file]).length - data.length, data };
+  return { dry_run: isDryRun, plan_id: PLAN_ID, created_count: created, changed_count: data.length - created, unchanged_count: (file.topics ?? [file]).length - data.length, data };
 }
 
 function deleted(name, { before, partitions }, isDryRun) {
@@ -45,7 +46,7 @@ function deleted(name, { before, partitions }, isDryRun) {
       const after = before === "latest" ? end : Math.max(start, end - 1_000);
       return { partition_id: Number(id), log_start_offset: start, log_end_offset: end, new_start_offset: after, records_count: after - start };
     });
-  return { dry_run: isDryRun, records_count: data.reduce((sum, each) => sum + each.records_count, 0), data };
+  return { dry_run: isDryRun, plan_id: PLAN_ID, position: `${name}:${data.map((each) => `${each.partition_id}=${each.new_start_offset}`).join(",")}`, records_count: data.reduce((sum, each) => sum + each.records_count, 0), data };
 }
 
 function brokerSettings(id) {

@@ -1,5 +1,6 @@
 // As much of the public API as the dashboard calls.
 import { administration } from "./administration.mjs";
+import { PLAN_ID } from "./plans.mjs";
 import { brokers, chance, changed, group, groupDetail, groupNames, nowMs, partitionsOf, topicNames } from "./world.mjs";
 
 const SETTINGS = [
@@ -106,7 +107,7 @@ function reset(name, asked) {
     return { topic_name: each.topic, partition_id: each.partition, before: each.committed === null ? null : Number(each.committed), after: Number(held), lag_before: Number(each.records), lag_after: Number(BigInt(each.end) - held), is_clamped: held !== after, note: held === after ? null : "adjusted to the available range" };
   });
   const sum = (name) => data.reduce((total, each) => total + each[name], 0);
-  return ok({ dry_run: true, total_lag_before: sum("lag_before"), total_lag_after: sum("lag_after"), data });
+  return ok({ dry_run: true, plan_id: PLAN_ID, position: data.map((each) => `${each.topic_name}:${each.partition_id}=${each.after}`).join(";"), total_lag_before: sum("lag_before"), total_lag_after: sum("lag_after"), data });
 }
 
 function settingsOf(topic) {
@@ -134,6 +135,7 @@ export function answer(method, url, text, key = null) {
     return ok({ topic: path[1], partition, offset, timestamp });
   }
   if (path[0] !== "v3") return null;
+  if (path.length === 3) return ok({ cluster_id: "taffrail-lab-1" });
   if (path.length === 2) return ok({ data: [{ cluster_id: "taffrail-lab-1" }] });
   const [, , , what, name, sub, id, leaf] = path;
   const route = `${method} ${what}${sub ? `/${sub}` : ""}`;

@@ -48,19 +48,19 @@ export const usersOf = (clusterId: string) => listing<User>(within(clusterId, "u
 export const aclsOf = (clusterId: string) => listing<Acl>(within(clusterId, "acls"));
 export const keysOf = (clusterId: string) => listing<ApiKey>(within(clusterId, "api-keys"));
 
-export const setPassword = (clusterId: string, user: string, password: string): Change => ({ method: "PUT", path: within(clusterId, "users", user), body: { password } });
-export const deleteUser = (clusterId: string, user: string): Change => ({ method: "DELETE", path: within(clusterId, "users", user) });
+export const setPassword = (clusterId: string, user: string, password: string): Change => ({ method: "PUT", path: within(clusterId, "users", user), body: { password }, isPlanned: true });
+export const deleteUser = (clusterId: string, user: string): Change => ({ method: "DELETE", path: within(clusterId, "users", user), isPlanned: true });
 
 export const addAcl = (clusterId: string, acl: Acl): Change => ({ method: "POST", path: within(clusterId, "acls"), body: acl });
 
 export const removeAcl = (clusterId: string, acl: Acl): Change => {
   const { resource_type, resource_name, pattern_type, principal, host, operation, permission } = acl;
   const query = new URLSearchParams({ resource_type, resource_name, pattern_type, principal, host, operation, permission });
-  return { method: "DELETE", path: `${within(clusterId, "acls")}?${query.toString()}` };
+  return { method: "DELETE", path: `${within(clusterId, "acls")}?${query.toString()}`, isPlanned: true };
 };
 
 export const createKey = (clusterId: string, user: string): Change => ({ method: "POST", path: within(clusterId, "api-keys"), body: { user_name: user } });
-export const deleteKey = (clusterId: string, id: string): Change => ({ method: "DELETE", path: within(clusterId, "api-keys", id) });
+export const deleteKey = (clusterId: string, id: string): Change => ({ method: "DELETE", path: within(clusterId, "api-keys", id), isPlanned: true });
 
 /** Whether a user may do that, and why. */
 export const verdictOn = (user: string, operation: Operation, type: ResourceType, name: string): Promise<Verdict> =>

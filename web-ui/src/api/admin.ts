@@ -1,5 +1,7 @@
 // The dashboard makes all changes through the public API (docs/reference/admin-api.md).
+import { curlData, type ShellCommand, shellCommand } from "../format/shell";
 import { getJson, send } from "./http";
+import type { PartitionTarget, Planned } from "./plan";
 import type { OpenTransaction } from "./types";
 
 interface Listing<T> {
@@ -14,7 +16,9 @@ export interface Setting {
   synonyms: { name: string; value: string; source: string }[];
 }
 
-export interface OffsetReset {
+export interface OffsetReset extends Planned {
+  /** The planned offsets as a token; null if nothing is selected. */
+  position: string | null;
   dry_run: boolean;
   total_lag_before: number;
   total_lag_after: number;
@@ -45,11 +49,9 @@ export interface Move {
   replicas: number[] | null;
 }
 
-export interface Outcome {
-  topic_name: string;
-  partition_id: number;
-  error_code: number;
-  message: string | null;
+export interface ReassignmentTarget extends PartitionTarget {
+  /** The replicas that the partition has or is moving to. */
+  before: number[] | null;
 }
 
 /** A change that has not been made yet: what would be sent, so that it can be shown, copied, and then sent. */
@@ -61,6 +63,8 @@ export interface Change {
   /** Sent as it is, in place of a body in JSON. */
   text?: string;
   headers?: Record<string, string>;
+  /** Whether the route is destructive, and so supports `dry_run` and `plan_id`. */
+  isPlanned?: true;
 }
 
 export const within = (clusterId: string, ...segments: (string | number)[]) =>
@@ -73,6 +77,7 @@ export const changeSetting = (clusterId: string, topic: string, name: string, va
   method: "POST",
   path: within(clusterId, "topics", topic, "configs:alter"),
   body: { data: [value === null ? { name, operation: "DELETE" } : { name, value, operation: "SET" }] },
+  isPlanned: true,
 });
 
 export const createTopic = (clusterId: string, name: string, partitions: number | null, replication: number | null, settings: Record<string, string> = {}): Change => ({
@@ -90,45 +95,53 @@ export const addPartitions = (clusterId: string, topic: string, partitions: numb
   method: "PATCH",
   path: within(clusterId, "topics", topic),
   body: { partitions_count: partitions },
+  isPlanned: true,
 });
 
 export const deleteTopic = (clusterId: string, topic: string): Change => ({
   method: "DELETE",
   path: within(clusterId, "topics", topic),
+  isPlanned: true,
 });
 
 export const resetOffsets = (clusterId: string, group: string, to: string, topics: string[]): Change => ({
   method: "POST",
   path: within(clusterId, "consumer-groups", group, "offsets:reset"),
   body: { to, ...(topics.length === 0 ? {} : { topics }) },
+  isPlanned: true,
 });
 
 export const deleteGroup = (clusterId: string, group: string): Change => ({
   method: "DELETE",
   path: within(clusterId, "consumer-groups", group),
+  isPlanned: true,
 });
 
 /** One that hangs is ended in its partition, since no coordinator knows its id. */
 export const abortTransaction = (clusterId: string, { id, producerId, partitions: [held] }: OpenTransaction): Change => ({
   method: "DELETE",
   path: id == null && held !== undefined ? within(clusterId, "topics", held.topic, "partitions", held.partition, "transactions", producerId) : within(clusterId, "transactions", id ?? ""),
+  isPlanned: true,
 });
 
 export const drainBroker = (clusterId: string, broker: string, shallDrain: boolean): Change => ({
   method: shallDrain ? "POST" : "DELETE",
   path: within(clusterId, "brokers", broker, "drain"),
+  isPlanned: true,
 });
 
 export const electPreferred = (clusterId: string): Change => ({
   method: "POST",
   path: within(clusterId, "leader-elections"),
   body: { election_type: "PREFERRED" },
+  isPlanned: true,
 });
 
 export const reassign = (clusterId: string, moves: Move[]): Change => ({
   method: "POST",
   path: within(clusterId, "topics", "-", "partitions", "-", "reassignment"),
   body: { data: moves },
+  isPlanned: true,
 });
 
 export const reassignments = async (clusterId: string): Promise<Reassignment[]> =>
@@ -136,24 +149,16 @@ export const reassignments = async (clusterId: string): Promise<Reassignment[]> 
 
 export const carryOut = <T = unknown>({ method, path, body, text, headers }: Change): Promise<T> => send<T>(method, path, text === undefined ? body : new File([text], "text"), undefined, headers);
 
-export const dryRun = <T>(change: Change): Promise<T> => send<T>(change.method, `${change.path}?dry_run=true`, change.body);
-
-/** A word of a command line. */
-export const quoted = (text: string) => (/^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
-
-/** A look as a command. */
-export function readAsCurl(path: string, origin: string): string {
-  return `curl ${quoted(origin + path)}`;
-}
+/** A GET request as a command. */
+export const readAsCurl = (path: string, origin: string): ShellCommand => shellCommand("curl", origin + path);
 
 /** The same change as a command, for a terminal or a runbook. */
-export function asCurl(change: Change, origin: string): string {
-  if (change.body instanceof File) return `curl -T ${quoted(change.body.name)} ${quoted(origin + change.path)}`;
+export function asCurl(change: Change, origin: string): ShellCommand {
+  if (change.body instanceof File) return shellCommand("curl", "-T", change.body.name, origin + change.path);
   const words = ["curl"];
   if (change.method !== "POST" || change.body === undefined) words.push("-X", change.method);
-  for (const [name, value] of Object.entries(change.headers ?? {})) words.push("-H", quoted(`${name}: ${value}`));
-  if (change.text !== undefined) words.push("--data-binary", quoted(change.text));
-  if (change.body !== undefined) words.push("-H", quoted("Content-Type: application/json"), "-d", quoted(JSON.stringify(change.body)));
-  words.push(quoted(origin + change.path));
-  return words.join(" ");
+  for (const [name, value] of Object.entries(change.headers ?? {})) words.push("-H", `${name}: ${value}`);
+  if (change.text !== undefined) words.push(...curlData(change.text, "--data-binary"));
+  if (change.body !== undefined) words.push("-H", "Content-Type: application/json", ...curlData(JSON.stringify(change.body)));
+  return shellCommand(...words, origin + change.path);
 }

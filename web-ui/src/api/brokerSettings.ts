@@ -22,4 +22,5 @@ export const changeBrokerSetting = (clusterId: string, broker: string | undefine
   method: "POST",
   path: broker === undefined ? within(clusterId, "broker-configs:alter") : within(clusterId, "brokers", broker, "configs:alter"),
   body: { data: [value === null ? { name, operation: "DELETE" } : { name, value, operation: "SET" }] },
+  isPlanned: true,
 });

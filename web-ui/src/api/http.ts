@@ -9,6 +9,37 @@ export class Refused extends Error {
   }
 }
 
+/** Describes any failure for the user. */
+export function problemFrom(failure: unknown): Problem {
+  return failure instanceof Refused ? failure.problem : { title: "Request failed", status: 0, detail: failure instanceof Error ? failure.message : String(failure) };
+}
+
+/** Whether repeating the request cannot help, as for a deleted topic or a missing permission. */
+export const isPermanent = ({ status, retryable }: Problem): boolean => status >= 400 && status < 500 && retryable !== true;
+
+const MULTI_STATUS = 207;
+const LISTED_MAX = 10;
+
+interface ItemResult {
+  topic_name?: string;
+  partition_id?: number;
+  error_code?: number;
+  message?: string | null;
+  error?: { message: string };
+}
+
+/** One line for each of the first items, and the number of the others. */
+export const listed = (lines: string[]): string => [...lines.slice(0, LISTED_MAX), ...(lines.length > LISTED_MAX ? [`and ${lines.length - LISTED_MAX} more`] : [])].join("\n");
+
+/** A response with a result for each partition or record, of which some failed. */
+function partialFailure(text: string): Problem {
+  const { data, results } = JSON.parse(text) as { data?: ItemResult[]; results?: ItemResult[] };
+  const items = data ?? results ?? [];
+  const failed = items.filter((item) => item.error !== undefined || (item.error_code ?? 0) >= 400);
+  const lines = failed.map((item) => (item.topic_name === undefined ? "" : `${item.topic_name}-${item.partition_id}: `) + (item.error?.message ?? item.message ?? "failed"));
+  return { title: failed.length < items.length ? `${failed.length} of ${items.length} changes failed; the others were applied` : "Request rejected", status: MULTI_STATUS, detail: listed(lines) };
+}
+
 export async function problemOf(response: Response): Promise<Problem> {
   const fallback: Problem = {
     title: response.statusText || "Request failed",
@@ -44,6 +75,7 @@ async function answerTo(method: string, path: string, body?: unknown, signal?: A
     throw new Refused({ title: "No response", status: 0, detail: `${location.host} is not responding. Check that the gateway is running.`, retryable: true });
   }
   if (!response.ok) throw new Refused(await problemOf(response));
+  if (response.status === MULTI_STATUS) throw new Refused(partialFailure(await response.text()));
   return response.text();
 }
 

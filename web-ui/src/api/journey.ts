@@ -1,7 +1,7 @@
 import { prefix } from "./gateway";
-import { Refused } from "./http";
+import { problemOf, Refused } from "./http";
 import { keyHeader } from "./produce";
-import type { Maybe, Problem } from "./types";
+import type { Maybe } from "./types";
 
 export type JourneyState = "sent" | "waiting" | "acknowledged" | "settled" | "refused";
 export type StageName = "received" | "topic_made" | "sent" | "appended" | "synced" | "replicated" | "readable" | "acknowledged";
@@ -47,7 +47,7 @@ export const followPath = (topic: string) => `/ui/v1/topics/${encodeURIComponent
 /** Sends a record and tells what is known of it, whenever that is more. */
 export async function followRecord(topic: string, key: string, value: string, onJourney: (journey: Journey) => void, signal: AbortSignal): Promise<void> {
   const response = await fetch(prefix + followPath(topic), { method: "POST", body: value, headers: { "Content-Type": "application/json", ...keyHeader(key) }, signal });
-  if (!response.ok || response.body === null) throw new Refused((await response.json()) as Problem);
+  if (!response.ok || response.body === null) throw new Refused(await problemOf(response));
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   let rest = "";
   for (let part = await reader.read(); !part.done; part = await reader.read()) {

@@ -1,5 +1,4 @@
-import { prefix } from "./gateway";
-import { problemOf, Refused } from "./http";
+import { send } from "./http";
 
 export interface Produced {
   partition: number;
@@ -17,10 +16,8 @@ export interface ProduceRequest {
 
 export async function produce({ path, headers, body }: ProduceRequest): Promise<Produced> {
   // A browser would name its own type for a text, and a type of CloudEvents or lines is read as such.
-  const response = await fetch(prefix + path, { method: "POST", body, headers: { "Content-Type": "application/json", ...headers } });
-  if (!response.ok) throw new Refused(await problemOf(response));
-  const answer = (await response.json()) as Produced & { results?: Produced[] };
-  return answer.results?.[0] ?? answer;
+  const response = await send<Produced & { results?: Produced[] }>("POST", path, new File([body], "record"), undefined, headers);
+  return response.results?.[0] ?? response;
 }
 
 /** A header has bytes of Latin-1 only, and a key any. */

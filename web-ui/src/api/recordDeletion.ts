@@ -1,6 +1,9 @@
 import { type Change, within } from "./admin";
+import type { Planned } from "./plan";
 
-export interface RecordDeletion {
+export interface RecordDeletion extends Planned {
+  /** The planned start offsets as a token; null if nothing is selected. */
+  position: string | null;
   dry_run: boolean;
   records_count: number;
   data: DeletedRecords[];
@@ -19,11 +22,5 @@ export const deleteRecords = (clusterId: string, topic: string, before: string, 
   method: "POST",
   path: within(clusterId, "topics", topic, "records:delete"),
   body: { before, ...(partition === null ? {} : { partitions: [partition] }) },
+  isPlanned: true,
 });
-
-/** The offsets of a plan, so that what is deleted is what was shown, whatever has arrived since. */
-export const exactly = (topic: string, plan: RecordDeletion): string =>
-  `${topic}:${plan.data
-    .filter((each) => each.records_count > 0)
-    .map((each) => `${each.partition_id}=${each.new_start_offset}`)
-    .join(",")}`;

@@ -1,33 +1,63 @@
-import { type Datum, datum, elementsOf, type JsonText, membersOf } from "../json/source";
+import { toBase64 } from "../decode/bytes";
+import { base64Of, bytesOf, type Displayed } from "../decode/reading";
+import { datum, elementsOf, type JsonText, membersOf } from "../json/source";
 import { getText } from "./http";
 
-/** A record as the public API's doors give it (docs/guides/consume-http.md). What users stored is kept as it came. */
+/** The bytes of a key, a value or a header, exactly as stored. Only these are ever written back. */
+export interface StoredBytes {
+  readonly base64: string;
+}
+
+/** What a schema makes of stored bytes. It is for display: producing it as text would store other bytes. */
+export interface Decoded {
+  readonly schemaId: number;
+  readonly json: string;
+}
+
+/** A record of the public API (docs/guides/consume-http.md). */
 export interface StoredRecord {
   topic: string;
   partition: number;
   offset: number;
   timestamp: string;
-  /** Its bytes, or with a schema the JSON that they stand for. */
-  key: Datum;
-  value: Datum;
+  key: StoredBytes | null;
+  value: StoredBytes | null;
+  decodedKey: Decoded | null;
+  decodedValue: Decoded | null;
+  /** By name; the values of a repeated name are an array. */
   headers: JsonText;
-  /** The bytes of a key or a value that has a schema. */
-  storedKey?: Datum;
-  storedValue?: Datum;
-  key_schema_id?: number;
-  value_schema_id?: number;
+  /** All headers in their stored order, if a name repeats. */
+  headerList: JsonText | null;
+}
+
+function storedBytes(source: string): StoredBytes | null {
+  const value = datum(source);
+  return value === null ? null : { base64: base64Of(value) ?? toBase64(bytesOf(value)!) };
 }
 
 export function parseRecord(source: string): StoredRecord {
-  const record: Record<string, unknown> = { key: null, value: null, headers: { json: "{}" } };
-  for (const [name, text] of membersOf(source)) {
-    if (name === "key" || name === "value") record[name] = datum(text);
-    else if (name === "headers") record[name] = { json: text };
-    else if (name === "key_json") [record["storedKey"], record["key"]] = [record["key"], datum(text)];
-    else if (name === "value_json") [record["storedValue"], record["value"]] = [record["value"], datum(text)];
-    else record[name] = JSON.parse(text);
-  }
-  return record as unknown as StoredRecord;
+  const fields = new Map(membersOf(source));
+  const text = (name: string) => fields.get(name) ?? "null";
+  const parsed = <T>(name: string) => JSON.parse(text(name)) as T;
+  const decoded = (part: string): Decoded | null => (fields.has(`${part}_json`) ? { schemaId: parsed(`${part}_schema_id`), json: text(`${part}_json`) } : null);
+  return {
+    topic: parsed("topic"),
+    partition: parsed("partition"),
+    offset: parsed("offset"),
+    timestamp: parsed("timestamp"),
+    key: storedBytes(text("key")),
+    value: storedBytes(text("value")),
+    decodedKey: decoded("key"),
+    decodedValue: decoded("value"),
+    headers: { json: fields.get("headers") ?? "{}" },
+    headerList: fields.has("header_list") ? { json: text("header_list") } : null,
+  };
+}
+
+/** The key or the value for display: decoded if it has a schema. */
+export function viewOf(record: StoredRecord, part: "key" | "value"): Displayed {
+  const decoded = part === "key" ? record.decodedKey : record.decodedValue;
+  return decoded === null ? record[part] : (datum(decoded.json) ?? { json: decoded.json });
 }
 
 /** An answer or a frame whose `records` are records, and whose other members are the API's own. */
@@ -35,9 +65,10 @@ export function parseWithRecords(text: string): Record<string, unknown> & { reco
   return Object.fromEntries(membersOf(text).map(([name, source]) => [name, name === "records" ? elementsOf(source).map(parseRecord) : JSON.parse(source)]));
 }
 
-/** The headers one by one: those that share a name come as an array. */
-export function headersOf(record: StoredRecord): [name: string, value: Datum][] {
-  return membersOf(record.headers.json).flatMap(([name, source]) => (source.startsWith("[") ? elementsOf(source) : [source]).map((each): [string, Datum] => [name, datum(each)]));
+/** The headers in their stored order. */
+export function headersOf({ headers, headerList }: StoredRecord): [name: string, value: StoredBytes | null][] {
+  if (headerList !== null) return elementsOf(headerList.json).map(elementsOf).map(([name, value]) => [JSON.parse(name!) as string, storedBytes(value!)]);
+  return membersOf(headers.json).flatMap(([name, source]) => (source.startsWith("[") ? elementsOf(source) : [source]).map((each): [string, StoredBytes | null] => [name, storedBytes(each)]));
 }
 
 /** What is unique within a topic. */

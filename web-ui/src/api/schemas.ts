@@ -120,12 +120,13 @@ export const register = (subject: string, draft: Draft): Change => ({ method: "P
 
 /** @param level null for the registry's */
 export const changeCompatibility = (subject: string, level: Level | null): Change =>
-  level === null ? { method: "DELETE", path: configOf(subject) } : { method: "PUT", path: configOf(subject), body: { compatibility: level } };
+  level === null ? { method: "DELETE", path: configOf(subject), isPlanned: true } : { method: "PUT", path: configOf(subject), body: { compatibility: level }, isPlanned: true };
 
 /** @param version null for all of them */
 export const deleteSchemas = (subject: string, version: number | null, isPermanent: boolean): Change => ({
   method: "DELETE",
   path: `${pathOf(subject)}${version === null ? "" : `/versions/${version}`}${isPermanent ? "?permanent=true" : ""}`,
+  isPlanned: true,
 });
 
 /** Which records of which topic have schemas of that subject, by the names that serializers give; null for another name. */

@@ -36,10 +36,10 @@ const pathOf = (topic: string, { segment, format }: KeyAddress) => `/topics/${en
 /** Only as long as the record is the latest one: what others have written since is not replaced. */
 const whileLatest = ({ id }: TableTopic, { partition, offset }: StoredRecord) => ({ "If-Match": `"${partition}-${offset}-${id}"` });
 
-/** @param before the record to replace; null where the key must have none */
+/** @param before the record to replace, whose schema encodes the value; null where the key must have none */
 export const writeKey = (topic: TableTopic, key: KeyAddress, value: string, before: StoredRecord | null): Change => ({
   method: "PUT",
-  path: pathOf(topic.name, key),
+  path: pathOf(topic.name, key) + (before?.decodedValue == null ? "" : `${key.format === undefined ? "?" : "&"}value_schema_id=${before.decodedValue.schemaId}`),
   text: value,
   headers: before === null ? { "If-None-Match": "*" } : whileLatest(topic, before),
 });

@@ -1,6 +1,7 @@
 // Topics without their records, as files that can be kept and sent back (docs/reference/admin-api.md).
 import { type Change, within } from "./admin";
 import { getJson } from "./http";
+import type { Planned } from "./plan";
 
 export interface TopicDefinition {
   name: string;
@@ -10,7 +11,7 @@ export interface TopicDefinition {
   settings: Record<string, string>;
 }
 
-export interface TopicImport {
+export interface TopicImport extends Planned {
   dry_run: boolean;
   created_count: number;
   changed_count: number;
@@ -37,4 +38,4 @@ export const definitionsPath = (clusterId: string): string => within(clusterId, 
 
 export const definitionOf = (clusterId: string, topic: string): Promise<TopicDefinition> => getJson(within(clusterId, "topic-definitions", topic));
 
-export const importTopics = (clusterId: string, file: File): Change => ({ method: "PUT", path: definitionsPath(clusterId), body: file });
+export const importTopics = (clusterId: string, file: File): Change => ({ method: "PUT", path: definitionsPath(clusterId), body: file, isPlanned: true });

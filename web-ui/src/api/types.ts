@@ -178,6 +178,8 @@ export interface Compaction {
 export interface TopicDetail extends Topic {
   partitionsById: Record<string, Partition>;
   groups: Record<string, { state: string; lagRecords: Maybe<string>; lagSeconds: number | null }>;
+  /** False if `groups` may lack some, because they were not measured. */
+  groupsComplete?: boolean;
   /** What the user may do with it; an older gateway does not say. */
   allowed?: string[];
 }
@@ -226,6 +228,8 @@ export interface GroupDetail {
   standing?: Maybe<HealthProblem>;
   readPerS?: Maybe<number>;
   writtenPerS?: Maybe<number>;
+  /** False if the gateway does not track the group over time, so that `standing` and the rates are unknown. */
+  measured?: boolean;
 }
 
 /** A partition of an open transaction. */

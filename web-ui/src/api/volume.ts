@@ -6,6 +6,8 @@ export interface Volume {
   bucketMs: number;
   records: number[];
   unknown: number[];
+  /** False if the counts are offsets, which include transaction markers and removed records. */
+  exact?: boolean;
 }
 
 /** What a finger or an unsteady hand can hit. */

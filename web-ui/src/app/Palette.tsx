@@ -4,6 +4,7 @@ import { Command } from "cmdk";
 import { type ReactNode, useDeferredValue, useEffect, useRef, useState } from "react";
 import { readSubjects, SCHEMAS_KEY } from "../api/schemas";
 import type { GroupRow, Nodes, Paged, Topic } from "../api/types";
+import { failureOf } from "../design/Pending";
 import { useLive } from "../live/useLive";
 import { mayOnCluster, useSession } from "../session/session";
 import { ENTRIES, isOffered } from "./nav";
@@ -34,6 +35,7 @@ export function Palette({ onClose }: { onClose: () => void }) {
   const fits = (name: string) => name.toLowerCase().includes(q.toLowerCase());
   const isSearching = q !== text.trim() || [topics, groups].some((found) => found.isPending || found.isEarlier);
 
+  const isIncomplete = [topics, groups, subjects].some((found) => failureOf(found) !== null);
   const sections: Record<string, Target[]> = {
     Pages: ENTRIES.filter((entry) => fits(entry.name) && isOffered(entry, session)).map((entry) => ({
       name: entry.name,
@@ -103,7 +105,8 @@ export function Palette({ onClose }: { onClose: () => void }) {
         className={styles.input}
       />
       <Command.List className={styles.list}>
-        {targets.size === 0 && !isSearching && <p className={styles.empty}>No results for {`“${q}”`}</p>}
+        {isIncomplete && <p className={styles.empty}>Some results could not be loaded.</p>}
+        {targets.size === 0 && !isSearching && !isIncomplete && <p className={styles.empty}>No results for {`“${q}”`}</p>}
         {Object.entries(sections)
           .filter(([, found]) => found.length > 0)
           .map(([section, found]) => (

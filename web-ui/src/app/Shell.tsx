@@ -13,6 +13,7 @@ import { LiveDot } from "./LiveDot";
 import { NetworkStrip } from "./NetworkStrip";
 import { ENTRIES, type Entry, isOffered, MODIFIER, SECTIONS } from "./nav";
 import styles from "./Shell.module.css";
+import { StaleData } from "./StaleData";
 import { chooseTheme, THEMES, useTheme } from "./theme";
 import { useShortcuts } from "./useShortcuts";
 
@@ -58,7 +59,7 @@ export function Shell() {
             <path d="M4 7h16M4 12h16M4 17h16" stroke="currentColor" strokeWidth="2" strokeLinecap="round" />
           </svg>
         </button>
-        {path === "/" || !seesCluster ? <span className={styles.health} /> : <HealthLine overview={overview.data} isLost={isLost} />}
+        {path === "/" || !seesCluster ? <span className={styles.health} /> : <HealthLine overview={overview.data} isLost={isLost || overview.problem !== null} />}
         <LiveDot />
         <button type="button" className={styles.find} onClick={() => setOverlay("palette")}>
           <span>Go to …</span>
@@ -104,6 +105,7 @@ export function Shell() {
       </nav>
       <main id="main" className={styles.main} tabIndex={-1}>
         <ConnectionLost />
+        <StaleData />
         <div className={styles.page} data-stale={isLost}>
           <NetworkStrip listeners={overview.data?.openListeners ?? []} isKept={path === "/"} />
           <Outlet />

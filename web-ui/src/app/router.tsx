@@ -134,10 +134,18 @@ const groups = createRoute({
   component: lazyRouteComponent(() => import("../pages/groups/Groups"), "Groups"),
 });
 
-/** A browser takes . and .. in an address for folders, encoded or not, and a group may have such a name. */
+/** Browsers resolve . and .. in a URL even if encoded, and the router trims trailing white space. A tilde protects such names. */
+const escapedName = (name: string) => (/^~*\.{1,2}$/.test(name) ? `~${name}` : /\s~*$/.test(name) ? `${name}~` : name);
+const unescapedName = (word: string) => (/^~+\.{1,2}$/.test(word) ? word.slice(1) : /\s~+$/.test(word) ? word.slice(0, -1) : word);
+
 const groupInAddress = {
-  parse: ({ group: word }: { group: string }) => ({ group: /^~+\.{1,2}$/.test(word) ? word.slice(1) : word }),
-  stringify: ({ group: name }: { group: string }) => ({ group: /^~*\.{1,2}$/.test(name) ? `~${name}` : name }),
+  parse: (params: { group: string }) => ({ group: unescapedName(params.group) }),
+  stringify: (params: { group: string }) => ({ group: escapedName(params.group) }),
+};
+
+const subjectInAddress = {
+  parse: (params: { subject: string }) => ({ subject: unescapedName(params.subject) }),
+  stringify: (params: { subject: string }) => ({ subject: escapedName(params.subject) }),
 };
 
 const group = createRoute({
@@ -158,6 +166,7 @@ const schemas = createRoute({
 const subject = createRoute({
   getParentRoute: () => root,
   path: "/schemas/$subject",
+  params: subjectInAddress,
   validateSearch: (search: Record<string, unknown>) =>
     chosen({ version: number(search.version), against: number(search.against), edit: flag(search.edit), infer: flag(search.infer) }),
   component: lazyRouteComponent(() => import("../pages/schemas/SubjectPage"), "SubjectPage"),
@@ -282,6 +291,8 @@ export const router = createRouter({
     reassign,
     security,
   ]),
+  // A page keeps no state, such as an open dialog, from one resource to the next.
+  defaultRemountDeps: ({ params }) => params,
   defaultPreload: "intent",
   scrollRestoration: true,
 });

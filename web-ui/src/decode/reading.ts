@@ -1,6 +1,6 @@
 // What the bytes of a key or a value say in a format. Nothing is lost on the way: text and JSON stay as they were stored, and
 // bytes that do not have the format are shown as bytes, with the reason.
-import { type Datum, jsonOf } from "../json/source";
+import type { Datum, JsonText } from "../json/source";
 import { fromBase64, textOf, utf8 } from "./bytes";
 
 export type Reading =
@@ -9,25 +9,29 @@ export type Reading =
   | { kind: "text"; text: string }
   | { kind: "bytes"; bytes: Uint8Array; why?: string };
 
+/** Stored bytes, or JSON from the API. */
+export type Displayed = Datum | { readonly base64: string };
+
 export type ReadBytes = (bytes: Uint8Array) => Reading;
 
 /** The API writes `{"base64": "…"}` for bytes that are no text, and for all bytes when asked for base64. */
 const BYTES = /^\{\s*"base64"\s*:\s*"([A-Za-z0-9+/]*={0,2})"\s*\}$/;
 
-export function base64Of(value: Datum): string | undefined {
-  return value === null || typeof value === "string" ? undefined : BYTES.exec(value.json)?.[1];
+export function base64Of(value: Displayed): string | undefined {
+  if (value === null || typeof value === "string") return undefined;
+  return "base64" in value ? value.base64 : BYTES.exec(value.json)?.[1];
 }
 
 /** What was stored; null where there is no key or value. */
-export function bytesOf(value: Datum): Uint8Array | null {
+export function bytesOf(value: Displayed): Uint8Array | null {
   if (value === null) return null;
   const base64 = base64Of(value);
   if (base64 !== undefined) return fromBase64(base64);
-  return utf8(typeof value === "string" ? value : jsonOf(value));
+  return utf8(typeof value === "string" ? value : (value as JsonText).json);
 }
 
 /** Its bytes; null where there is no key or value. */
-export function sizeOf(value: Datum): number | null {
+export function sizeOf(value: Displayed): number | null {
   const base64 = base64Of(value);
   if (base64 === undefined) return bytesOf(value)?.length ?? null;
   return (base64.length / 4) * 3 - (base64.endsWith("==") ? 2 : base64.endsWith("=") ? 1 : 0);
@@ -98,7 +102,7 @@ const readHex: ReadBytes = (bytes) => ({ kind: "bytes", bytes });
 /** The formats that need no library. */
 export const PLAIN = { auto: readAuto, json: readJson, text: readText, number: readNumber, float: readFloat, hex: readHex };
 
-export function read(value: Datum, bytesReader: ReadBytes): Reading {
+export function read(value: Displayed, bytesReader: ReadBytes): Reading {
   const bytes = bytesOf(value);
   return bytes === null ? { kind: "none" } : bytesReader(bytes);
 }
@@ -116,7 +120,7 @@ const BEGINNING_BASE64 = 4_000;
 const UTF8_TAIL_MAX = 3;
 
 /** What a table's cell needs of a value. */
-export function readForCell(value: Datum, whole: () => Reading): Reading {
+export function readForCell(value: Displayed, whole: () => Reading): Reading {
   const base64 = base64Of(value);
   if (base64 === undefined || base64.length <= CELL_BASE64_MAX) return whole();
   const bytes = fromBase64(base64.slice(0, BEGINNING_BASE64));

@@ -1,6 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
-import type { StoredRecord } from "../api/records";
+import { type StoredRecord, viewOf } from "../api/records";
 import { type Format, FORMATS } from "./formats";
 import { bytesOf, PLAIN, read, type ReadBytes, type Reading } from "./reading";
 
@@ -14,8 +14,8 @@ const GROUPS_TOPIC = "__consumer_offsets";
 /** These read what a schema makes of the bytes, and the others the bytes themselves. */
 const OF_TEXT: Format[] = ["auto", "json", "text"];
 
-const keyOf = (record: StoredRecord, format: Format) => (OF_TEXT.includes(format) ? record.key : (record.storedKey ?? record.key));
-const valueOf = (record: StoredRecord, format: Format) => (OF_TEXT.includes(format) ? record.value : (record.storedValue ?? record.value));
+const keyOf = (record: StoredRecord, format: Format) => (OF_TEXT.includes(format) ? viewOf(record, "key") : record.key);
+const valueOf = (record: StoredRecord, format: Format) => (OF_TEXT.includes(format) ? viewOf(record, "value") : record.value);
 
 /** What is not needed for most topics is loaded when a page asks for it. */
 async function load(format: Format): Promise<ReadBytes> {

@@ -92,31 +92,34 @@ const COPIED_MS = 1_200;
 
 /** @param text a function where making the text takes a while */
 export function Copy({ text, children = "Copy", look = "quiet" }: { text: string | (() => string); children?: ReactNode; look?: ButtonProps["look"] }) {
-  const [isCopied, setCopied] = useState(false);
+  const [outcome, setOutcome] = useState<"Copied" | "Copy failed" | null>(null);
   useEffect(() => {
-    if (!isCopied) return undefined;
-    const timer = setTimeout(() => setCopied(false), COPIED_MS);
+    if (outcome === null) return undefined;
+    const timer = setTimeout(() => setOutcome(null), COPIED_MS);
     return () => clearTimeout(timer);
-  }, [isCopied]);
+  }, [outcome]);
   return (
-    <Button look={look} onClick={() => void copy(typeof text === "string" ? text : text()).then(() => setCopied(true))}>
-      <span aria-live="polite">{isCopied ? "Copied" : children}</span>
+    <Button look={look} onClick={(event) => void copy(typeof text === "string" ? text : text(), event.currentTarget).then(() => setOutcome("Copied"), () => setOutcome("Copy failed"))}>
+      <span aria-live="polite">{outcome ?? children}</span>
     </Button>
   );
 }
 
-/** Plain HTTP gives no clipboard to a page from another machine; a hidden text box does. */
-async function copy(text: string): Promise<void> {
-  if (window.isSecureContext) {
-    await navigator.clipboard.writeText(text);
-    return;
-  }
-  const box = document.createElement("textarea");
-  box.value = text;
-  document.body.append(box);
-  box.select();
-  document.execCommand("copy");
-  box.remove();
+/** Over plain HTTP there is no clipboard API, but a page can replace what a copy command copies. Safari needs a selection for that. */
+async function copy(text: string, button: HTMLElement): Promise<void> {
+  if (window.isSecureContext) return navigator.clipboard.writeText(text);
+  let isSet = false;
+  const replace = (event: ClipboardEvent) => {
+    event.preventDefault();
+    event.clipboardData?.setData("text/plain", text);
+    isSet = event.clipboardData !== null;
+  };
+  document.addEventListener("copy", replace);
+  getSelection()?.selectAllChildren(button);
+  const isDone = document.execCommand("copy");
+  getSelection()?.removeAllRanges();
+  document.removeEventListener("copy", replace);
+  if (!isDone || !isSet) throw new Error("The browser denied access to the clipboard.");
 }
 
 /**

@@ -1,12 +1,7 @@
+import { useRouter } from "@tanstack/react-router";
 import { Dialog as Radix } from "radix-ui";
-import { type ReactNode, useRef, useState } from "react";
-import { asCurl, carryOut, type Change } from "../api/admin";
-import { gatewayAddress } from "../api/gateway";
-import { Refused } from "../api/http";
-import type { Problem } from "../api/types";
-import { Button, Code } from "./Controls";
+import { type ReactNode, useEffect, useRef } from "react";
 import styles from "./Dialog.module.css";
-import { ProblemNote } from "./Panel";
 
 /** @param isRead whether it is mostly text: then the keyboard begins at its top, and not at its first control */
 export function Dialog(props: { title: string; open: boolean; onClose: () => void; children: ReactNode; footer?: ReactNode; wide?: boolean; isRead?: boolean }) {
@@ -35,70 +30,27 @@ export function Dialog(props: { title: string; open: boolean; onClose: () => voi
   );
 }
 
-interface ConfirmProps {
-  title: string;
-  open: boolean;
-  onClose: () => void;
-  /** The request to send; null while it is incomplete. */
-  change: Change | null;
-  /** The same for the command line, where it has such a command. */
-  command?: string;
-  /** What will happen. */
-  children: ReactNode;
-  action: string;
-  isDanger?: boolean;
-  wide?: boolean;
-  /** The request has a secret, which does not belong on a command line. */
-  isSecret?: boolean;
-  onDone?: (answer: unknown) => void;
-}
-
-/** Every change is confirmed here: first what will happen, with the command for it, then the button. */
-export function Confirm({ title, open, onClose, change, command, children, action, isDanger = false, wide = false, isSecret = false, onDone }: ConfirmProps) {
-  const [problem, setProblem] = useState<Problem | null>(null);
-  const [isSending, setSending] = useState(false);
-  const close = () => {
-    setProblem(null);
-    onClose();
-  };
-  const send = async () => {
-    if (change === null) return;
-    setSending(true);
-    setProblem(null);
-    try {
-      const answer = await carryOut(change);
-      close();
-      onDone?.(answer);
-    } catch (failure) {
-      setProblem(failure instanceof Refused ? failure.problem : { title: "Failed", status: 0, detail: String(failure) });
-    } finally {
-      setSending(false);
-    }
-  };
-  return (
-    <Dialog
-      title={title}
-      open={open}
-      onClose={close}
-      wide={wide}
-      footer={
-        <>
-          <Button onClick={close}>Cancel</Button>
-          <Button look={isDanger ? "danger" : "primary"} disabled={change === null || isSending} onClick={() => void send()}>
-            {isSending ? "Sending …" : action}
-          </Button>
-        </>
-      }
-    >
-      {children}
-      {problem !== null && <ProblemNote problem={problem} />}
-      {change !== null && !isSecret && (
-        <details className={styles.typed}>
-          <summary>Command line</summary>
-          <Code text={asCurl(change, gatewayAddress())} label="as curl" />
-          {command !== undefined && <Code text={command} label="on the command line" />}
-        </details>
-      )}
-    </Dialog>
+/**
+ * Closes a dialog when the user navigates, because the page behind it may then show another resource. Replacing the URL,
+ * as a search box does, is not navigation.
+ *
+ * @returns whether that has happened
+ */
+export function useClosedByNavigation(onClose: () => void): () => boolean {
+  const { history } = useRouter();
+  const close = useRef(onClose);
+  const hasLeft = useRef(false);
+  useEffect(() => {
+    close.current = onClose;
+  });
+  useEffect(
+    () =>
+      history.subscribe(({ action }) => {
+        if (action.type === "REPLACE") return;
+        hasLeft.current = true;
+        close.current();
+      }),
+    [history],
   );
+  return () => hasLeft.current;
 }

@@ -55,6 +55,15 @@ export function ProblemNote({ problem }: { problem: Problem }) {
   );
 }
 
+/** A limit or a condition that the user must know to interpret the page. */
+export function Notice({ children }: { children: ReactNode }) {
+  return (
+    <p className={styles.notice}>
+      <Shape signal="warn" size={11} /> {children}
+    </p>
+  );
+}
+
 /** Holds the place of what is on its way, so that nothing jumps when it is there. */
 export function Loading({ rows = 6 }: { rows?: number }) {
   return (

@@ -1,2 +1,8 @@
-/** A field of comma-separated values (RFC 4180). An empty text stands in quotes, which tells it from a missing one. */
-export const csvField = (text: string): string => (text === "" || /[",\r\n]|^\s|\s$/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
+/** Spreadsheets evaluate a cell that starts with one of these characters, unless it is a number. */
+const FORMULA = /^(?![+-]?\d+(?:\.\d+)?(?:e[+-]?\d+)?$)[=+\-@\t\r]/i;
+
+/** A CSV field (RFC 4180). An empty string is quoted, to distinguish it from null. A formula gets a leading apostrophe. */
+export function csvField(value: string): string {
+  const text = FORMULA.test(value) ? `'${value}` : value;
+  return text === "" || /[",\r\n]|^\s|\s$/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+}

@@ -42,6 +42,13 @@ export function grouped(value: number | string | null | undefined): string {
   return fraction === undefined ? parted : `${parted}.${fraction}`;
 }
 
+/** The digits of a typed integer, which may be grouped as the dashboard displays it. Null for anything else. */
+export function readInteger(typed: string): string | null {
+  const text = typed.trim();
+  const digits = /^(?:\d+|\d{1,3}(?:[\s,_]\d{3})+)$/.test(text) ? text.replace(/\D/g, "") : "";
+  return digits === "" || digits.length > 18 ? null : digits;
+}
+
 export function perSecond(value: number | null | undefined): string {
   return value === null || value === undefined ? "–" : `${count(Math.abs(value) >= 10 ? Math.round(value) : Math.round(value * 10) / 10)}/s`;
 }

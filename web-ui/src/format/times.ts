@@ -60,6 +60,11 @@ export function day(timeMs: number): string {
   return `${time.getFullYear()}-${two(time.getMonth() + 1)}-${two(time.getDate())}`;
 }
 
+/** A record without a timestamp has -1, which the API formats as a time in 1969. */
+export const hasTime = (timestamp: string): boolean => Date.parse(timestamp) >= 0;
+
+export const recordTime = (timestamp: string, format: (timeMs: number) => string = dateTime): string => (hasTime(timestamp) ? format(Date.parse(timestamp)) : "none");
+
 export function dateTime(timeMs: number): string {
   return `${day(timeMs)} ${clockMs(timeMs)}`;
 }

@@ -6,6 +6,8 @@ export interface Listener {
   delta(patch: unknown): void;
   append(data: unknown): void;
   failed(problem: Problem): void;
+  /** The gateway cannot refresh the view. A snapshot follows when it can. */
+  stale?(reason: string): void;
 }
 
 export type LinkState = "connecting" | "live" | "polling";
@@ -228,6 +230,7 @@ export class LiveConnection {
     }
     subscription.nextSeq += 1;
     if (frame.type === "delta") subscription.listener.delta(frame.data);
+    else if (frame.type === "stale") subscription.listener.stale?.((frame.data as { detail: string }).detail);
     else if (frame.type === "append") subscription.listener.append(frame.data);
   }
 

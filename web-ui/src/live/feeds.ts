@@ -1,5 +1,6 @@
-import { type QueryClient, type QueryKey } from "@tanstack/react-query";
+import { notifyManager, type QueryClient, type QueryKey } from "@tanstack/react-query";
 import { openSocket } from "../api/gateway";
+import { isPermanent, problemFrom } from "../api/http";
 import type { ClusterEvent, EventPage, Problem, Series } from "../api/types";
 import { LiveConnection, type Surroundings } from "./connection";
 import { appendSeries, mergePatch, prependNew } from "./merge";
@@ -41,6 +42,8 @@ interface Feed {
  */
 export class Feeds {
   private readonly feeds = new Map<string, Feed>();
+  private readonly staleReasons = new Map<Feed, string>();
+  private readonly watchers = new Set<() => void>();
 
   constructor(
     readonly connection: LiveConnection,
@@ -59,9 +62,31 @@ export class Feeds {
       const wasLast = feed.users.delete(user) && feed.users.size === 0;
       if (wasLast) {
         this.feeds.delete(name);
+        this.setStale(feed, null);
         feed.end();
       }
     };
+  }
+
+  /** Why some data in use could not be refreshed, whether it is live or queried; null if all of it is current. */
+  staleReason = (): string | null => {
+    const failed = this.cache.getQueryCache().findAll({ type: "active" }).filter(({ state }) => state.error !== null && state.data !== undefined);
+    return [...this.staleReasons.values(), ...failed.map(({ state }) => problemFrom(state.error)).filter((problem) => !isPermanent(problem)).map(({ detail }) => detail)][0] ?? null;
+  };
+
+  watchStale = (watcher: () => void): (() => void) => {
+    this.watchers.add(watcher);
+    const unsubscribe = this.cache.getQueryCache().subscribe(notifyManager.batchCalls(watcher));
+    return () => {
+      this.watchers.delete(watcher);
+      unsubscribe();
+    };
+  };
+
+  private setStale(feed: Feed, reason: string | null): void {
+    if (reason !== null) this.staleReasons.set(feed, reason);
+    else if (!this.staleReasons.delete(feed)) return;
+    for (const watcher of this.watchers) watcher();
   }
 
   private begin(channel: Channel, params: Params): Feed {
@@ -69,6 +94,7 @@ export class Feeds {
     const feed: Feed = { users: new Set(), problem: null, end: () => undefined };
     const tell = (problem: Problem | null) => {
       feed.problem = problem;
+      this.setStale(feed, null);
       for (const user of feed.users) user(problem);
     };
     const update = (change: (held: unknown) => unknown) =>
@@ -76,11 +102,13 @@ export class Feeds {
     feed.end = this.connection.subscribe(channel, params, {
       snapshot: (data) => {
         this.cache.setQueryData(key, data);
+        this.setStale(feed, null);
         if (feed.problem !== null) tell(null);
       },
       delta: (patch) => update((held) => mergePatch(held, patch)),
       append: (data) => update((held) => appended(channel, held, data)),
       failed: (problem) => tell(problem),
+      stale: (reason) => this.setStale(feed, reason),
     });
     return feed;
   }

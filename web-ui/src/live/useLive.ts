@@ -1,7 +1,8 @@
 import { keepPreviousData, useQuery, useQueryClient } from "@tanstack/react-query";
 import { createContext, useContext, useEffect, useState, useSyncExternalStore } from "react";
-import { getJson, Refused } from "../api/http";
+import { getJson } from "../api/http";
 import type { Problem } from "../api/types";
+import { failureOf } from "../design/Pending";
 import type { LinkStatus } from "./connection";
 import { type Channel, type Feeds, keyOf, type Params, pathOf } from "./feeds";
 
@@ -24,6 +25,11 @@ export function useLinkStatus(): LinkStatus {
 export function useIsLost(): boolean {
   const { connection } = useFeeds();
   return useSyncExternalStore(connection.watch, () => connection.status().isLost);
+}
+
+export function useStaleReason(): string | null {
+  const feeds = useFeeds();
+  return useSyncExternalStore(feeds.watchStale, feeds.staleReason);
 }
 
 function useLinkState(): LinkStatus["state"] {
@@ -70,16 +76,20 @@ export function useLive<T>(channel: Channel, params: Params = {}, options: { ena
   useEffect(() => {
     if (!isEnabled) return undefined;
     const asked = JSON.parse(name) as Params;
-    return feeds.follow(channel, asked, (problem) => {
+    const unfollow = feeds.follow(channel, asked, (problem) => {
       setRefusal(problem === null ? null : { name, problem });
       if (problem !== null) cache.removeQueries({ queryKey: keyOf(channel, asked), exact: true });
     });
+    return () => {
+      unfollow();
+      setRefusal(null);
+    };
   }, [feeds, cache, channel, name, isEnabled]);
 
-  const refused = refusal !== null && refusal.name === name ? refusal.problem : null;
-  const failure = query.error instanceof Refused ? query.error.problem : null;
+  // While the page polls, its responses are newer than the socket's last error.
+  const refused = refusal !== null && refusal.name === name && state !== "polling" ? refusal.problem : null;
   const isStale = query.isPlaceholderData && !KEEPS_EARLIER.includes(channel);
-  const problem = refused ?? (query.data === undefined ? failure : null);
+  const problem = refused ?? failureOf({ error: query.error, data: query.isPlaceholderData ? undefined : query.data });
   return {
     data: problem !== null || isStale ? undefined : query.data,
     problem,

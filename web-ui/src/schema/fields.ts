@@ -1,5 +1,7 @@
 // What a schema says of each field, in the same words for all languages: to be read, and to be compared.
 import type { Language } from "../api/schemas";
+import { isJson } from "../decode/reading";
+import { elementsOf, membersOf } from "../json/source";
 import { protobufFields } from "./protobuf";
 
 export interface Field {
@@ -11,20 +13,45 @@ export interface Field {
   doc?: string;
 }
 
-type Json = string | number | boolean | null | Json[] | { [name: string]: Json };
+/** A number as written, because JSON.parse rounds 64-bit defaults and limits. */
+class Numeral {
+  constructor(private readonly text: string) {}
+
+  toString(): string {
+    return this.text;
+  }
+}
+
+type Json = string | Numeral | boolean | null | Json[] | { [name: string]: Json };
 type JsonObject = { [name: string]: Json };
 
-const isObject = (value: Json | undefined): value is JsonObject => typeof value === "object" && value !== null && !Array.isArray(value);
+const isObject = (value: Json | undefined): value is JsonObject => typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Numeral);
 const listOf = (value: Json | undefined): Json[] => (Array.isArray(value) ? value : []);
 const below = (path: string, name: string) => (path === "" ? name : `${path}.${name}`);
 const docOf = (text: Json | undefined) => (typeof text === "string" ? { doc: text } : {});
 
+function parse(source: string): Json {
+  if (source.startsWith("{")) return Object.fromEntries(membersOf(source).map(([name, value]) => [name, parse(value)]));
+  if (source.startsWith("[")) return elementsOf(source).map(parse);
+  return /^[-\d]/.test(source) ? new Numeral(source) : (JSON.parse(source) as Json);
+}
+
+function literal(value: Json): string {
+  if (Array.isArray(value)) return `[${value.map(literal).join(",")}]`;
+  if (isObject(value)) return `{${Object.entries(value).map(([name, each]) => `${JSON.stringify(name)}:${literal(each)}`).join(",")}}`;
+  return value instanceof Numeral ? String(value) : JSON.stringify(value);
+}
+
+/** Types that are referenced repeatedly can expand to millions of fields. */
+export const FIELDS_MAX = 2_000;
+
 /** Null while the text is not a schema of that language. */
 export function fieldsOf(language: Language, text: string): Field[] | null {
-  if (language === "PROTOBUF") return protobufFields(text);
+  if (language === "PROTOBUF") return protobufFields(text).slice(0, FIELDS_MAX);
   try {
-    const schema = JSON.parse(text) as Json;
-    return language === "AVRO" ? avroFields(schema) : jsonFields(schema);
+    if (!isJson(text)) return null;
+    const schema = parse(text.trim());
+    return (language === "AVRO" ? avroFields(schema) : jsonFields(schema)).slice(0, FIELDS_MAX);
   } catch {
     return null;
   }
@@ -45,7 +72,7 @@ function addAvro(schema: Json | undefined, path: string, found: Field[]): void {
   for (const field of listOf(schema.fields)) {
     if (!isObject(field)) continue;
     const place = below(path, String(field.name));
-    found.push({ path: place, type: avroWords(field.type), presence: field.default === undefined ? "no default" : `default ${JSON.stringify(field.default)}`, ...docOf(field.doc) });
+    found.push({ path: place, type: avroWords(field.type), presence: field.default === undefined ? "no default" : `default ${literal(field.default)}`, ...docOf(field.doc) });
     addAvro(field.type, place, found);
   }
 }
@@ -79,52 +106,70 @@ const inBrackets = (words: string) => (words.includes(" or ") ? `(${words})` : w
 
 /** Rules that stand behind the type, each with its value. */
 const RULES = ["format", "pattern", "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf", "minLength", "maxLength", "minItems", "maxItems", "uniqueItems"];
-const DEPTH_MAX = 12;
+/** Limits the work on references that add no fields. */
+const STEPS_MAX = 50 * FIELDS_MAX;
 
-function jsonFields(schema: Json): Field[] {
-  const fields: Field[] = [{ path: "", type: jsonWords(schema), presence: "", ...(isObject(schema) ? docOf(schema.description) : {}) }];
-  addJson(schema, schema, "", 0, fields);
-  return fields;
+interface Walk {
+  root: Json;
+  stepsLeft: number;
+  found: Field[];
 }
 
-/** What a reference within the schema stands for; the schema itself without one. */
-function target(schema: Json | undefined, root: Json): Json | undefined {
-  if (!isObject(schema) || typeof schema.$ref !== "string" || !schema.$ref.startsWith("#/")) return schema;
-  const steps = schema.$ref.slice(2).split("/").map((step) => step.replaceAll("~1", "/").replaceAll("~0", "~"));
-  return steps.reduce<Json | undefined>((found, step) => (isObject(found) ? found[step] : undefined), root);
+function jsonFields(root: Json): Field[] {
+  const walk: Walk = { root, stepsLeft: STEPS_MAX, found: [] };
+  walk.found.push({ path: "", type: jsonWords(root, walk), presence: "", ...(isObject(root) ? docOf(root.description) : {}) });
+  addJson(root, "", [], walk);
+  return walk.found;
 }
 
-/** A schema may contain itself, so it ends at some depth. */
-function addJson(given: Json | undefined, root: Json, path: string, depth: number, found: Field[]): void {
-  const schema = target(given, root);
-  if (!isObject(schema) || depth > DEPTH_MAX) return;
+/** What a reference within the schema points to; undefined without one. */
+function target({ $ref }: JsonObject, root: Json): Json | undefined {
+  if (typeof $ref !== "string" || !/^#(\/|$)/.test($ref)) return undefined;
+  const steps = $ref.split("/").slice(1).map((step) => decodeURIComponent(step).replaceAll("~1", "/").replaceAll("~0", "~"));
+  return steps.reduce<Json | undefined>((found, step) => (Array.isArray(found) ? found[Number(step)] : isObject(found) ? found[step] : undefined), root);
+}
+
+/** @param outer the schemas that contain this one: a recursive type is not expanded again */
+function addJson(schema: Json | undefined, path: string, outer: Json[], walk: Walk): void {
+  if (!isObject(schema) || outer.includes(schema) || walk.found.length >= FIELDS_MAX) return;
+  if (--walk.stepsLeft < 0) throw new RangeError("too many references");
+  const within = [...outer, schema];
   const required = new Set(listOf(schema.required));
   for (const [name, property] of Object.entries(isObject(schema.properties) ? schema.properties : {})) {
     const place = below(path, name);
-    const standard = isObject(property) && property.default !== undefined ? `, default ${JSON.stringify(property.default)}` : "";
-    found.push({ path: place, type: jsonWords(property), presence: (required.has(name) ? "required" : "optional") + standard, ...(isObject(property) ? docOf(property.description) : {}) });
-    addJson(property, root, place, depth + 1, found);
+    const referenced = isObject(property) ? target(property, walk.root) : undefined;
+    const about = { ...(isObject(referenced) ? referenced : {}), ...(isObject(property) ? property : {}) };
+    const standard = about.default === undefined ? "" : `, default ${literal(about.default)}`;
+    walk.found.push({ path: place, type: jsonWords(property, walk), presence: (required.has(name) ? "required" : "optional") + standard, ...docOf(about.description) });
+    addJson(property, place, within, walk);
   }
-  addJson(schema.items, root, `${path}[]`, depth + 1, found);
-  addJson(schema.additionalProperties, root, `${path}{}`, depth + 1, found);
-  for (const each of [...listOf(schema.allOf), ...listOf(schema.anyOf), ...listOf(schema.oneOf)]) addJson(each, root, path, depth + 1, found);
+  addJson(schema.items, `${path}[]`, within, walk);
+  addJson(schema.additionalProperties, `${path}{}`, within, walk);
+  for (const each of [target(schema, walk.root), ...listOf(schema.allOf), ...listOf(schema.anyOf), ...listOf(schema.oneOf)]) addJson(each, path, within, walk);
 }
 
-function jsonWords(schema: Json | undefined): string {
+/** @param named the referenced schemas that are being described */
+function jsonWords(schema: Json | undefined, walk: Walk, named: Json[] = []): string {
   if (!isObject(schema)) return schema === false ? "never" : "any";
-  if (typeof schema.$ref === "string") return schema.$ref.slice(schema.$ref.lastIndexOf("/") + 1);
-  if (schema.const !== undefined) return JSON.stringify(schema.const);
-  if (Array.isArray(schema.enum)) return schema.enum.map((value) => JSON.stringify(value)).join(" or ");
+  if (--walk.stepsLeft < 0) throw new RangeError("too many references");
+  const words = (each: Json | undefined) => jsonWords(each, walk, named);
+  const rules = RULES.filter((rule) => schema[rule] !== undefined).map((rule) => `${rule} ${String(schema[rule])}`);
+  if (typeof schema.$ref === "string") {
+    const name = schema.$ref.slice(schema.$ref.lastIndexOf("/") + 1);
+    const referenced = target(schema, walk.root);
+    return [referenced === undefined || named.includes(referenced) ? name : `${name} (${jsonWords(referenced, walk, [...named, referenced])})`, ...rules].join(", ");
+  }
+  if (schema.const !== undefined) return literal(schema.const);
+  if (Array.isArray(schema.enum)) return schema.enum.map(literal).join(" or ");
   const either = [...listOf(schema.anyOf), ...listOf(schema.oneOf)];
   const types = schema.type === undefined ? [] : Array.isArray(schema.type) ? schema.type : [schema.type];
-  const words = [...types.map((type) => typeWords(String(type), schema)), ...either.map(jsonWords), ...(listOf(schema.allOf).length > 0 ? [listOf(schema.allOf).map(jsonWords).join(" and ")] : [])];
-  const rules = RULES.filter((rule) => schema[rule] !== undefined).map((rule) => `${rule} ${String(schema[rule])}`);
-  return [words.length === 0 ? "any" : words.join(" or "), ...rules].join(", ");
+  const all = [...types.map((type) => typeWords(String(type), schema, words)), ...either.map(words), ...(listOf(schema.allOf).length > 0 ? [listOf(schema.allOf).map(words).join(" and ")] : [])];
+  return [all.length === 0 ? "any" : all.join(" or "), ...rules].join(", ");
 }
 
-function typeWords(type: string, schema: JsonObject): string {
-  if (type === "array" && schema.items !== undefined) return `array of ${inBrackets(jsonWords(schema.items))}`;
+function typeWords(type: string, schema: JsonObject, words: (schema: Json | undefined) => string): string {
+  if (type === "array" && schema.items !== undefined) return `array of ${inBrackets(words(schema.items))}`;
   if (type !== "object") return type;
-  if (isObject(schema.additionalProperties) && schema.properties === undefined) return `map of ${inBrackets(jsonWords(schema.additionalProperties))}`;
+  if (isObject(schema.additionalProperties) && schema.properties === undefined) return `map of ${inBrackets(words(schema.additionalProperties))}`;
   return schema.additionalProperties === false ? "closed object" : "object";
 }

@@ -1,7 +1,9 @@
+import { useAction } from "../api/useAction";
 import { ANONYMOUS, type Session, signOut } from "./session";
 
 /** The user's name with a way out; for a visitor without one, the way in. */
 export function WhoIsIt({ session }: { session: Session }) {
+  const leaving = useAction(() => signOut().then(() => location.reload()));
   if (!session.isAsked) return null;
   if (session.user === ANONYMOUS) {
     return (
@@ -13,9 +15,10 @@ export function WhoIsIt({ session }: { session: Session }) {
   return (
     <p>
       <span title="signed in">{session.user}</span>
-      <button type="button" onClick={() => void signOut().then(() => location.reload())}>
+      <button type="button" onClick={() => leaving.run()}>
         Sign out
       </button>
+      {leaving.problem !== null && <span role="alert">Sign-out failed: {leaving.problem.detail}</span>}
     </p>
   );
 }

@@ -1,6 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { prefix } from "../api/gateway";
-import { getJson, problemOf, Refused } from "../api/http";
+import { getJson, problemOf, Refused, send } from "../api/http";
 import type { Maybe } from "../api/types";
 
 /** What can be done with a resource, under Kafka's names. */
@@ -51,5 +51,5 @@ export async function signIn(username: string, password: string): Promise<void> 
 }
 
 export async function signOut(): Promise<void> {
-  await fetch(prefix + PATH, { method: "DELETE" });
+  await send("DELETE", PATH);
 }

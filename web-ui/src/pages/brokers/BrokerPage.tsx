@@ -6,9 +6,10 @@ import { useClusterId } from "../../api/useClusterId";
 import { useNow } from "../../app/useNow";
 import { Bar } from "../../design/Bar";
 import { Chart } from "../../design/Chart";
+import { Confirm } from "../../design/Confirm";
 import { Button, Segmented } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
-import { Empty, Fact, Facts, Loading, PageHead, Panel, ProblemNote } from "../../design/Panel";
+import { Empty, Fact, Facts, PageHead, Panel } from "../../design/Panel";
+import { Pending } from "../../design/Pending";
 import { Shape, Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { bytes, bytesPerSecond, grouped, percent, perSecond, plural } from "../../format/numbers";
@@ -39,11 +40,10 @@ export function BrokerPage() {
   const nowMs = useNow(TICK_MS);
   const nodes = useLive<Nodes>("nodes");
   const series = useLive<Series>("series", { range, names: ["bytes_in", "bytes_out", "records_in"].map((name) => `broker/${id}/${name}`).join(",") });
-  const [isAsking, setAsking] = useState(false);
+  const [asked, setAsked] = useState<"drain" | "end" | null>(null);
   const mayDrain = mayOnCluster(useSession(), "ALTER_CONFIGS");
 
-  if (nodes.problem !== null) return <ProblemNote problem={nodes.problem} />;
-  if (nodes.data === undefined) return <Loading rows={12} />;
+  if (nodes.data === undefined) return <Pending of={nodes} rows={12} />;
   const broker = nodes.data.brokers[id];
   if (broker === undefined) return <Empty title={`Broker ${id} not found`}>The cluster has these brokers: {Object.keys(nodes.data.brokers).join(", ")}.</Empty>;
   const values = (name: string) => series.data?.series[`broker/${id}/${name}`] ?? [];
@@ -65,7 +65,7 @@ export function BrokerPage() {
               Settings
             </Link>
             {mayDrain && (
-              <Button look={isDraining ? "primary" : "plain"} onClick={() => setAsking(true)}>
+              <Button look={isDraining ? "primary" : "plain"} onClick={() => setAsked(isDraining ? "end" : "drain")}>
                 {isDraining ? "End drain" : "Drain"}
               </Button>
             )}
@@ -108,7 +108,7 @@ export function BrokerPage() {
             actions={<Segmented<Range> label="Range" value={range} options={RANGES} onChange={(chosen) => void navigate({ search: { range: chosen }, replace: true })} />}
           >
             {series.data === undefined ? (
-              <Loading />
+              <Pending of={series} />
             ) : (
               <Chart label={`Bytes in and out of broker ${id}`} stepMs={series.data.stepMs} endMs={series.data.endMs} format={bytesPerSecond} height={170} lines={[{ name: "in", values: values("bytes_in") }, { name: "out", values: values("bytes_out") }]} />
             )}
@@ -121,7 +121,7 @@ export function BrokerPage() {
           <Table label={`Disks of broker ${id}`} columns={DISK_COLUMNS} count={disks.length} rowAt={(index) => disks[index]} empty={<Empty title={`No disk information (broker ${broker.state === "fenced" ? "is down" : "is not responding"})`} />} />
         </Panel>
       </div>
-      <DrainDialog id={id} broker={broker} isOpen={isAsking} onClose={() => setAsking(false)} />
+      {asked !== null && <DrainDialog id={id} broker={broker} shallDrain={asked === "drain"} onClose={() => setAsked(null)} />}
     </>
   );
 }
@@ -141,13 +141,11 @@ function Peers({ self, brokers }: { self: string; brokers: Record<string, Broker
   );
 }
 
-function DrainDialog({ id, broker, isOpen, onClose }: { id: string; broker: BrokerNode; isOpen: boolean; onClose: () => void }) {
+function DrainDialog({ id, broker, shallDrain, onClose }: { id: string; broker: BrokerNode; shallDrain: boolean; onClose: () => void }) {
   const clusterId = useClusterId();
-  const shallDrain = broker.state !== "draining";
   return (
     <Confirm
       title={shallDrain ? `Drain broker ${id}?` : `End drain of broker ${id}?`}
-      open={isOpen}
       onClose={onClose}
       action={shallDrain ? "Drain" : "End drain"}
       change={clusterId === undefined ? null : drainBroker(clusterId, id, shallDrain)}

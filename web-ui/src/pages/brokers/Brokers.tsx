@@ -1,12 +1,15 @@
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { electPreferred } from "../../api/admin";
+import type { PartitionTarget, Plan } from "../../api/plan";
 import type { BrokerNode, Nodes } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
 import { Bar } from "../../design/Bar";
+import { Confirm } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
-import { Loading, PageHead, Panel, ProblemNote } from "../../design/Panel";
+import { PageHead, Panel } from "../../design/Panel";
+import { Pending } from "../../design/Pending";
+import { RejectedPartitions } from "../../design/RejectedPartitions";
 import { Status } from "../../design/Status";
 import { type Column, type Sort, Table } from "../../design/Table";
 import { bytesPerSecond, grouped, percent, perSecond, plural } from "../../format/numbers";
@@ -65,13 +68,11 @@ export function sortedBrokers(brokers: Record<string, BrokerNode>, sort: Sort): 
 
 export function Brokers() {
   const nodes = useLive<Nodes>("nodes");
-  const clusterId = useClusterId();
   const [sort, setSort] = useState<Sort>({ key: "id", order: "asc" });
   const [isElecting, setElecting] = useState(false);
   const [isDrilling, setDrilling] = useState(false);
   const mayMoveLeaders = mayOnCluster(useSession(), "ALTER");
-  if (nodes.problem !== null) return <ProblemNote problem={nodes.problem} />;
-  if (nodes.data === undefined) return <Loading rows={8} />;
+  if (nodes.data === undefined) return <Pending of={nodes} rows={8} />;
   const rows = sortedBrokers(nodes.data.brokers, sort);
   const leaders = rows.map((row) => row.leaders);
   const even = Math.round(leaders.reduce((sum, each) => sum + each, 0) / Math.max(1, rows.length));
@@ -105,18 +106,28 @@ export function Brokers() {
         <Table label="Brokers" columns={COLUMNS} count={rows.length} rowAt={(index) => rows[index]} sort={sort} onSort={setSort} rowHeight={40} />
       </Panel>
       {isDrilling && <LeaderDrill onClose={() => setDrilling(false)} />}
-      <Confirm
-        title="Rebalance leaders?"
-        open={isElecting}
-        onClose={() => setElecting(false)}
-        action="Start"
-        change={clusterId === undefined ? null : electPreferred(clusterId)}
-      >
-        <p>
-          The preferred (first) replica of each partition becomes its leader again if it is in sync. Producers and consumers of these partitions pause for a few milliseconds and
-          find the new leader automatically. Draining brokers are not elected.
-        </p>
-      </Confirm>
+      {isElecting && <RebalanceLeaders onClose={() => setElecting(false)} />}
     </>
+  );
+}
+
+function RebalanceLeaders({ onClose }: { onClose: () => void }) {
+  const clusterId = useClusterId();
+  const change = clusterId === undefined ? null : electPreferred(clusterId);
+  return (
+    <Confirm<Plan<PartitionTarget>> title="Rebalance leaders?" onClose={onClose} action="Start" change={change} apply={(plan) => (plan.targets.length === 0 ? null : change)}>
+      {(plan) => (
+        <>
+          <p>
+            The preferred (first) replica of each partition becomes its leader again if it is in sync. Producers and consumers of these partitions pause for a few milliseconds and find the new leader
+            automatically. Draining brokers are not elected.
+          </p>
+          {plan !== undefined && (
+            <p role="status">{plan.targets.length === 0 ? "All partitions already have their preferred leader." : `${plural(plan.targets.filter(({ error }) => error == null).length, "partition")} will change leader.`}</p>
+          )}
+          <RejectedPartitions plan={plan} />
+        </>
+      )}
+    </Confirm>
   );
 }

@@ -1,8 +1,8 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { CONNECTORS_KEY, changeConnector, type ConnectCluster, type Connector, type ConnectorChange, type ConnectorTask } from "../../api/connectors";
+import { Confirm } from "../../design/Confirm";
 import { Button, Code } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
 import { Empty, Panel } from "../../design/Panel";
 import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
@@ -65,7 +65,6 @@ export function ConnectorPanel({ cluster, connector }: { cluster: ConnectCluster
       {asked !== null && (
         <Confirm
           title={`${EFFECTS[asked].action}: ${connector.name}?`}
-          open
           onClose={() => setAsked(null)}
           action={EFFECTS[asked].action}
           change={changeConnector(cluster.id, connector.name, asked)}

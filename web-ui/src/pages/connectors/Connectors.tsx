@@ -1,8 +1,8 @@
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { CONNECTORS_KEY, type ConnectCluster, type Connector, readConnectors } from "../../api/connectors";
-import { Refused } from "../../api/http";
-import { Empty, Loading, PageHead, Panel, ProblemNote } from "../../design/Panel";
+import { Empty, PageHead, Panel } from "../../design/Panel";
+import { failureOf, Pending } from "../../design/Pending";
 import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { plural } from "../../format/numbers";
@@ -26,8 +26,7 @@ const COLUMNS: Column<Connector>[] = [
 export function Connectors() {
   const search = route.useSearch();
   const found = useQuery({ queryKey: CONNECTORS_KEY, queryFn: ({ signal }) => readConnectors(signal), refetchInterval: REFRESH_MS });
-  if (found.error instanceof Refused) return <ProblemNote problem={found.error.problem} />;
-  if (found.data === undefined) return <Loading rows={8} />;
+  if (found.data === undefined || failureOf(found) !== null) return <Pending of={found} rows={8} />;
   const connectors = found.data.flatMap((cluster) => cluster.connectors);
   const failed = connectors.filter((connector) => failuresOf(connector).length > 0).length;
   const chosen = found.data.find((cluster) => cluster.id === (search.cluster ?? 0));
@@ -49,7 +48,7 @@ export function Connectors() {
         {found.data.map((cluster) => (
           <Cluster key={cluster.id} cluster={cluster} marked={cluster === chosen ? search.connector : undefined} />
         ))}
-        {chosen !== undefined && connector !== undefined && <ConnectorPanel cluster={chosen} connector={connector} />}
+        {chosen !== undefined && connector !== undefined && <ConnectorPanel key={`${chosen.id} ${connector.name}`} cluster={chosen} connector={connector} />}
       </div>
     </>
   );

@@ -1,6 +1,6 @@
-import { quoted } from "../../api/admin";
 import type { ConnectCluster, Connector, ConnectorChange } from "../../api/connectors";
 import type { Signal } from "../../design/Status";
+import { type ShellCommand, taffrail } from "../../format/shell";
 
 // Kafka's words for the states of connectors and tasks.
 const SIGNALS: Record<string, Signal> = { RUNNING: "ok", RESTARTING: "warn", UNASSIGNED: "warn", FAILED: "bad" };
@@ -43,4 +43,4 @@ export const failuresOf = ({ state, trace, tasks }: Connector): Failure[] =>
 const WORDS: Record<ConnectorChange, string> = { PAUSE: "pause", RESUME: "resume", RESTART: "restart", RESTART_FAILED: "restart --failed" };
 
 /** The same change for the command line. */
-export const changeCommand = ({ address }: Pick<ConnectCluster, "address">, connector: string, change: ConnectorChange): string => `./taffrail connector ${WORDS[change]} ${quoted(connector)} --connect ${quoted(address)}`;
+export const changeCommand = ({ address }: Pick<ConnectCluster, "address">, connector: string, change: ConnectorChange): ShellCommand => taffrail(`connector ${WORDS[change]}`, [connector], { "--connect": address });

@@ -1,12 +1,10 @@
 import { Link } from "@tanstack/react-router";
-import { useState } from "react";
 import { asCurl, carryOut } from "../../api/admin";
 import { type DrillReport, leaderDrill } from "../../api/drill";
 import { gatewayAddress } from "../../api/gateway";
-import { Refused } from "../../api/http";
-import type { Problem } from "../../api/types";
+import { useAction } from "../../api/useAction";
 import { Button, Code } from "../../design/Controls";
-import { Dialog } from "../../design/Dialog";
+import { Dialog, useClosedByNavigation } from "../../design/Dialog";
 import { ProblemNote } from "../../design/Panel";
 import { grouped, plural } from "../../format/numbers";
 import { milliseconds } from "../../format/times";
@@ -15,21 +13,9 @@ import { DrillStrip } from "./DrillStrip";
 
 /** Tests a failover with the leader of the canary's topic, and shows the time without a record. */
 export function LeaderDrill({ onClose }: { onClose: () => void }) {
-  const [report, setReport] = useState<DrillReport | null>(null);
-  const [problem, setProblem] = useState<Problem | null>(null);
-  const [isRunning, setRunning] = useState(false);
-  const run = async () => {
-    setRunning(true);
-    setProblem(null);
-    try {
-      setReport(await carryOut<DrillReport>(leaderDrill));
-    } catch (failure) {
-      setReport(null);
-      setProblem(failure instanceof Refused ? failure.problem : { title: "Failed", status: 0, detail: String(failure) });
-    } finally {
-      setRunning(false);
-    }
-  };
+  const { run, result, problem, isRunning } = useAction(() => carryOut<DrillReport>(leaderDrill));
+  const report = result ?? null;
+  useClosedByNavigation(onClose);
 
   return (
     <Dialog
@@ -39,7 +25,7 @@ export function LeaderDrill({ onClose }: { onClose: () => void }) {
       footer={
         <>
           <Button onClick={onClose}>{report === null ? "Cancel" : "Close"}</Button>
-          <Button look="primary" disabled={isRunning} onClick={() => void run()}>
+          <Button look="primary" disabled={isRunning} onClick={() => run()}>
             {isRunning ? "Testing …" : report === null ? "Start test" : "Repeat test"}
           </Button>
         </>

@@ -2,9 +2,11 @@ import { getRouteApi } from "@tanstack/react-router";
 import { useState } from "react";
 import { getJson } from "../../api/http";
 import { type ClusterEvent, EVENT_KINDS, type EventKind, type EventPage, type Nodes } from "../../api/types";
+import { useAction } from "../../api/useAction";
 import { useNow } from "../../app/useNow";
 import { Button, Search, Select } from "../../design/Controls";
 import { Empty, Loading, PageHead, Panel, ProblemNote } from "../../design/Panel";
+import { Failure } from "../../design/Pending";
 import { type Column, Table } from "../../design/Table";
 import { plural } from "../../format/numbers";
 import { ago, clockMs, dateTime, day } from "../../format/times";
@@ -84,12 +86,12 @@ export function Events() {
   const lines = linesOf(events, open, search.event);
   const go = (change: Partial<typeof search>) => void navigate({ search: (old) => ({ ...old, ...change }), replace: true });
 
-  const readOlder = async () => {
+  const loading = useAction(async () => {
     const last = events.at(-1);
     if (last === undefined) return;
     const page = await getJson<EventPage>(pathOf("events", { ...params, before: last.index }));
     setOlder({ asked, page: { items: [...(tail?.items ?? []), ...page.items], more: page.more } });
-  };
+  });
 
   const fold = ({ entry, isOpen }: Line) => {
     const next = new Set(isOpen ? [...open].filter((each) => each !== entry) : [...open, entry]);
@@ -139,9 +141,12 @@ export function Events() {
             />
             {(tail ?? head.data).more && (
               <p className={styles.more}>
-                <Button onClick={() => void readOlder()}>Load older events</Button>
+                <Button disabled={loading.isRunning} onClick={() => loading.run()}>
+                  Load older events
+                </Button>
               </p>
             )}
+            <Failure of={loading} />
           </Panel>
         </div>
       )}

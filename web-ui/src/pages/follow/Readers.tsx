@@ -5,6 +5,7 @@ import { Status } from "../../design/Status";
 import { compareLong, grouped } from "../../format/numbers";
 import { duration } from "../../format/times";
 import { useLive } from "../../live/useLive";
+import { GroupsNotMeasured } from "../groups/GroupsNotMeasured";
 import styles from "./Follow.module.css";
 
 const GROUPS_MAX = 6;
@@ -13,6 +14,7 @@ const GROUPS_MAX = 6;
 export function Readers({ topic, partition, offset }: { topic: TopicDetail; partition: number; offset: string }) {
   const names = Object.keys(topic.groups);
   const [followedMs] = useState(() => Date.now());
+  if (names.length === 0 && topic.groupsComplete === false) return <GroupsNotMeasured />;
   if (names.length === 0) return <p className="soft">No consumer group reads {topic.name}. Groups are listed here once they commit an offset.</p>;
   return (
     <>
@@ -47,7 +49,8 @@ function Reader({ group, topic, partition, offset, followedMs }: { group: string
         {group}
       </Link>
       <Status signal={isPast ? "ok" : "off"}>
-        {live.data === undefined ? "loading"
+        {live.problem !== null ? `unknown: ${live.problem.detail}`
+        : live.data === undefined ? "loading"
         : isPast ? `record committed${seenMs === null ? "" : ` ${duration(Math.max(1, seenMs - followedMs))} after the acknowledgement`}`
         : here?.committed == null ? "no committed offset"
         : `committed offset ${grouped(here.committed)}`}

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from "react";
-import { Refused } from "../../api/http";
+import { problemFrom } from "../../api/http";
 import { followRecord, type Journey } from "../../api/journey";
 import { tail } from "../../api/tail";
 import type { Problem } from "../../api/types";
@@ -99,7 +99,7 @@ export function useJourney(): JourneyRun {
     } catch (failure) {
       if (abort.signal.aborted) return;
       setFollowed(journey === null ? null : { journey, times: { toldMs, acknowledgedMs, arrivedMs: null, wasListening } });
-      setProblem(failure instanceof Refused ? failure.problem : { title: "No response", status: 0, detail: `The connection to the gateway was closed: ${String(failure)}` });
+      setProblem(problemFrom(failure));
     } finally {
       if (!abort.signal.aborted) setUnderWay(false);
     }

@@ -4,15 +4,18 @@ import { deleteGroup } from "../../api/admin";
 import { type GroupDetail, type Range, RANGES, type Series } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
 import { Chart } from "../../design/Chart";
+import { Confirm } from "../../design/Confirm";
 import { Button, Segmented } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
-import { Empty, Fact, Facts, Loading, PageHead, Panel, ProblemNote } from "../../design/Panel";
+import { Empty, Fact, Facts, PageHead, Panel } from "../../design/Panel";
+import { Pending } from "../../design/Pending";
 import { Shape, Tag } from "../../design/Status";
-import { count, perSecond, plural } from "../../format/numbers";
+import { count, grouped, perSecond, plural } from "../../format/numbers";
+import { taffrail } from "../../format/shell";
 import { seconds } from "../../format/times";
 import { seriesNames } from "../../live/feeds";
-import { useLive } from "../../live/useLive";
+import { type Live, useLive } from "../../live/useLive";
 import { ProblemList } from "../overview/ProblemList";
+import { MEASURED_GROUPS_MAX } from "./GroupsNotMeasured";
 import { GroupMembers, GroupPositions } from "./GroupTables";
 import styles from "./Groups.module.css";
 import { groupSignal, groupStateWords } from "./groupState";
@@ -31,18 +34,26 @@ export function longestLag(group: Pick<GroupDetail, "partitions">): number | nul
   return known.length === 0 ? null : Math.max(...known);
 }
 
+/** For a group without a reported problem. */
+function standingWords(group: GroupDetail): string {
+  if (group.measured === false) return `The group's progress is not measured. The gateway tracks the first ${grouped(MEASURED_GROUPS_MAX)} groups by name; a new group appears within seconds.`;
+  if (Object.keys(group.members).length > 0) return "The group is keeping up with its producers.";
+  return totalLag(group) === 0n ? "The group has no consumers and no lag." : "The group has no consumers.";
+}
+
 export function GroupPage() {
   const { group: name } = route.useParams();
+  const group = useLive<GroupDetail>("group", { name });
+  return group.data === undefined ? <Pending of={group} rows={12} /> : <Group name={name} about={group.data} />;
+}
+
+/** Unmounts, with its dialogs, when the group is deleted. */
+function Group({ name, about }: { name: string; about: GroupDetail }) {
   const { range = "15m" } = route.useSearch();
   const navigate = route.useNavigate();
   const clusterId = useClusterId();
-  const group = useLive<GroupDetail>("group", { name });
   const series = useLive<Series>("series", { range, names: seriesNames([`group/${name}/lag_records`, `group/${name}/lag_seconds`]) });
   const [dialog, setDialog] = useState<"reset" | "delete" | null>(null);
-
-  if (group.problem !== null) return <ProblemNote problem={group.problem} />;
-  if (group.data === undefined) return <Loading rows={12} />;
-  const about = group.data;
   const members = Object.keys(about.members).length;
   const values = (what: string) => series.data?.series[`group/${name}/${what}`] ?? [];
 
@@ -71,7 +82,7 @@ export function GroupPage() {
       </PageHead>
       <div className={styles.stack}>
         {about.standing == null ? (
-          <p className="soft">{members === 0 ? "The group has no consumers and no lag." : "The group is keeping up with its producers."}</p>
+          <p className="soft">{standingWords(about)}</p>
         ) : (
           <ProblemList problems={[about.standing]} isLinked={false} />
         )}
@@ -82,10 +93,10 @@ export function GroupPage() {
             {trend(values("lag_records"), series.data?.stepMs ?? 1000)}
           </Fact>
           <Fact name="Consume rate" title="records per second, based on the offsets committed in the last 30 seconds">
-            {about.readPerS == null ? "not measured yet" : perSecond(about.readPerS)}
+            {about.readPerS == null ? "not measured" : perSecond(about.readPerS)}
           </Fact>
           <Fact name="Produce rate" title="records per second produced to the group's partitions">
-            {about.writtenPerS == null ? "not measured yet" : perSecond(about.writtenPerS)}
+            {about.writtenPerS == null ? "not measured" : perSecond(about.writtenPerS)}
           </Fact>
           <Fact name="Members">{members}</Fact>
           <Fact name="Partitions">{about.partitions.length}</Fact>
@@ -96,37 +107,36 @@ export function GroupPage() {
             title="Lag (time)"
             actions={<Segmented<Range> label="Range" value={range} options={RANGES} onChange={(chosen) => void navigate({ search: { range: chosen }, replace: true })} />}
           >
-            <LagChart series={series.data} values={values("lag_seconds")} format={seconds} label="lag in time" />
+            <LagChart live={series} values={values("lag_seconds")} format={seconds} label="lag in time" />
           </Panel>
           <Panel title="Lag (records)">
-            <LagChart series={series.data} values={values("lag_records")} format={count} label="lag in records" />
+            <LagChart live={series} values={values("lag_records")} format={count} label="lag in records" />
           </Panel>
         </div>
         <GroupPositions group={about} />
         <GroupMembers group={about} />
       </div>
       {dialog === "reset" && <ResetOffsets group={about} clusterId={clusterId} onClose={() => setDialog(null)} />}
-      <Confirm
-        title={`Delete group ${name}?`}
-        open={dialog === "delete"}
-        onClose={() => setDialog(null)}
-        action="Delete group"
-        isDanger
-        change={clusterId === undefined ? null : deleteGroup(clusterId, name)}
-        command={`./taffrail group delete ${name}`}
-        onDone={() => void navigate({ to: "/groups" })}
-      >
-        <p>
-          This deletes the committed offsets of {plural(about.partitions.length, "partition")}. If consumers use this group ID again, auto.offset.reset determines where they start.
-          {members > 0 && ` The group is in use. Stop its ${plural(members, "consumer")} first.`}
-        </p>
-      </Confirm>
+      {dialog === "delete" && (
+        <Confirm
+          title={`Delete group ${name}?`}
+          onClose={() => setDialog(null)}
+          action="Delete group"
+          isDanger
+          change={clusterId === undefined ? null : deleteGroup(clusterId, name)}
+          command={taffrail("group delete", [name])}
+          onDone={() => void navigate({ to: "/groups" })}
+        >
+          <p>This deletes the committed offsets of {plural(about.partitions.filter(({ committed }) => committed != null).length, "partition")}. If consumers use this group ID again, auto.offset.reset determines where they start.</p>
+        </Confirm>
+      )}
     </>
   );
 }
 
-function LagChart({ series, values, format, label }: { series: Series | undefined; values: (number | null)[]; format: (value: number) => string; label: string }) {
-  if (series === undefined) return <Loading />;
+function LagChart({ live, values, format, label }: { live: Live<Series>; values: (number | null)[]; format: (value: number) => string; label: string }) {
+  const series = live.data;
+  if (series === undefined) return <Pending of={live} />;
   if (values.every((value) => value == null)) {
     return (
       <Empty title="No lag history">The history starts when the group is active. The table below shows the current lag.</Empty>

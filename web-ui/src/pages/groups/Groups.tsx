@@ -8,6 +8,7 @@ import { grouped, plural } from "../../format/numbers";
 import { seconds } from "../../format/times";
 import { usePagedRows } from "../../live/usePagedRows";
 import styles from "./Groups.module.css";
+import { GroupsNotMeasured, MEASURED_GROUPS_MAX } from "./GroupsNotMeasured";
 import { groupSignal, groupStateWords } from "./groupState";
 
 const route = getRouteApi("/groups");
@@ -32,7 +33,7 @@ const COLUMNS: Column<GroupRow>[] = [
     key: "topics",
     title: "Topics",
     width: "minmax(180px, 1.4fr)",
-    cell: (group) => <span title={group.topics.join(", ")}>{group.topics.length === 0 ? <span className="soft">none</span> : group.topics.join(", ")}</span>,
+    cell: (group) => <span title={group.topics.join(", ")}>{group.topics.length === 0 ? <span className="soft">{group.lagRecords == null ? "not measured" : "none"}</span> : group.topics.join(", ")}</span>,
   },
   { key: "protocol", title: "Protocol", hint: "consumer: KIP-848; classic: the older protocol", width: "84px", cell: (group) => <Tag>{group.protocol.toLowerCase()}</Tag> },
   { key: "coordinator", title: "Coordinator", hint: "gateway that coordinates the group", width: "92px", numeric: true, cell: (group) => <span className="soft">{group.coordinator ?? "–"}</span> },
@@ -53,6 +54,7 @@ export function Groups() {
         <ProblemNote problem={rows.problem} />
       ) : (
         <Panel flush>
+          {(rows.total ?? 0) > MEASURED_GROUPS_MAX && <GroupsNotMeasured />}
           <Table
             label="Consumer groups"
             columns={COLUMNS}

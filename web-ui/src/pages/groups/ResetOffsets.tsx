@@ -1,13 +1,12 @@
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { dryRun, type OffsetChange, type OffsetReset, resetOffsets } from "../../api/admin";
-import { Refused } from "../../api/http";
+import { type OffsetChange, type OffsetReset, resetOffsets } from "../../api/admin";
 import type { GroupDetail } from "../../api/types";
+import { Confirm } from "../../design/Confirm";
 import { Field, Select } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
-import { Loading, ProblemNote } from "../../design/Panel";
 import { type Column, Table } from "../../design/Table";
-import { grouped, plural } from "../../format/numbers";
+import { grouped, plural, readInteger } from "../../format/numbers";
+import { taffrail } from "../../format/shell";
+import { readTime, TIME_EXAMPLES } from "../topic/typedTime";
 import styles from "./Groups.module.css";
 
 type Target = "earliest" | "latest" | "time" | "shift" | "offset" | "group";
@@ -15,28 +14,30 @@ type Target = "earliest" | "latest" | "time" | "shift" | "offset" | "group";
 const TARGETS: { value: Target; name: string; hint: string; example: string }[] = [
   { value: "earliest", name: "Read all records again", hint: "", example: "" },
   { value: "latest", name: "Skip all unread records", hint: "", example: "" },
-  { value: "time", name: "Time", hint: "Duration before now, or ISO 8601 time", example: "1h" },
+  { value: "time", name: "Time", hint: `Time, such as ${TIME_EXAMPLES}`, example: "1h" },
   { value: "shift", name: "Shift by N records", hint: "+100 skips 100 records, -100 rewinds by 100", example: "-100" },
   { value: "offset", name: "Offset", hint: "Offset in each partition", example: "42" },
   { value: "group", name: "Offsets of another group", hint: "Group", example: "billing" },
 ];
 
 /** The public API's word for a target (docs/reference/admin-api.md); null while it is not whole. */
-export function resetWord(target: Target, detail: string): string | null {
+export function resetWord(target: Target, detail: string, nowMs: number): string | null {
   const text = detail.trim();
   switch (target) {
     case "earliest":
     case "latest":
       return target;
     case "time":
-      if (text === "") return null;
-      return /^\d+(ms|s|m|h|d)$|^P/i.test(text) ? text : `@${text.replace(/^@/, "")}`;
-    case "shift":
-      return /^[+-]\d+$/.test(text) ? text : null;
+      return readTime(text, nowMs);
+    case "shift": {
+      const records = /^[+-]/.test(text) ? readInteger(text.slice(1)) : null;
+      return records === null ? null : text.charAt(0) + records;
+    }
     case "offset":
-      return /^\d+$/.test(text) ? text : null;
+      return readInteger(text);
     case "group":
-      return text === "" ? null : `group:${text}`;
+      // White space is part of a group ID.
+      return text === "" ? null : `group:${detail}`;
   }
 }
 
@@ -54,54 +55,59 @@ export function ResetOffsets({ group, clusterId, onClose }: { group: GroupDetail
   const [detail, setDetail] = useState("");
   const [topic, setTopic] = useState("");
   const about = TARGETS.find((each) => each.value === target)!;
-  const to = resetWord(target, detail);
-  const change = to === null || clusterId === undefined ? null : resetOffsets(clusterId, group.group, to, topic === "" ? [] : [topic]);
-  const plan = useQuery({
-    queryKey: ["reset", clusterId, group.group, to, topic],
-    queryFn: () => dryRun<OffsetReset>(change!),
-    enabled: change !== null,
-    retry: false,
-    gcTime: 0,
-  });
-  const problem = plan.error instanceof Refused ? plan.error.problem : null;
-  const changes = plan.data?.data ?? [];
-  const command = `./taffrail group reset ${group.group} --to ${to ?? ""}${topic === "" ? "" : ` -t ${topic}`} --execute`;
-
+  // Without topics, the API resets only partitions with a committed offset. A shift needs one, and another group names its own.
+  const selected = topic !== "" ? [topic] : target === "shift" || target === "group" ? [] : topics;
+  const [openedMs] = useState(() => Date.now());
+  const to = resetWord(target, detail, openedMs);
   return (
-    <Confirm title={`Reset offsets of ${group.group}`} open onClose={onClose} wide action={changes.length === 0 ? "Reset" : `Reset ${plural(changes.length, "partition")}`} change={problem === null && plan.data !== undefined ? change : null} command={command}>
-      <div className={styles.row}>
-        <Field label="Reset to">
-          <Select label="Reset to" value={target} options={TARGETS} onChange={(value) => { setTarget(value); setDetail(TARGETS.find((each) => each.value === value)?.example ?? ""); }} />
-        </Field>
-        {about.example !== "" && (
-          <Field label={about.hint}>
-            <input value={detail} onChange={(event) => setDetail(event.target.value)} spellCheck={false} />
-          </Field>
-        )}
-      </div>
-      {topics.length > 1 && (
-        <Field label="Topics">
-          <Select label="Topics" value={topic} options={[{ value: "", name: "all topics" }, ...topics.map((name) => ({ value: name, name }))]} onChange={setTopic} />
-        </Field>
-      )}
-      {problem !== null && <ProblemNote problem={problem} />}
-      {change !== null && plan.data === undefined && problem === null && <Loading rows={4} />}
-      {plan.data !== undefined && (
+    <Confirm<OffsetReset>
+      title={`Reset offsets of ${group.group}`}
+      onClose={onClose}
+      wide
+      action={(plan) => (plan === undefined || plan.data.length === 0 ? "Reset" : `Reset ${plural(plan.data.length, "partition")}`)}
+      change={to === null || clusterId === undefined ? null : resetOffsets(clusterId, group.group, to, selected)}
+      apply={({ position }) => (position === null ? null : resetOffsets(clusterId!, group.group, position, []))}
+      command={(plan) => taffrail("group reset", [group.group], { "--to": plan?.position ?? null, "--execute": true })}
+    >
+      {(plan) => (
         <>
-          <p className={styles.sum}>
-            <span>
-              Lag before: <b>{plural(plan.data.total_lag_before, "record")}</b>
-            </span>
-            <span>
-              New lag: <b>{plural(plan.data.total_lag_after, "record")}</b>
-            </span>
-            {changes.some((each) => each.is_clamped) && <span className={styles.clamped}>highlighted offsets were adjusted to the available range</span>}
-          </p>
-          <div className={styles.plan}>
-            <Table label="Changes" columns={COLUMNS} count={changes.length} rowAt={(index) => changes[index]} rowHeight={30} />
+          <div className={styles.row}>
+            <Field label="Reset to">
+              <Select label="Reset to" value={target} options={TARGETS} onChange={(value) => { setTarget(value); setDetail(TARGETS.find((each) => each.value === value)?.example ?? ""); }} />
+            </Field>
+            {about.example !== "" && (
+              <Field label={about.hint} hint={to === null && detail.trim() !== "" ? `Invalid value. Example: ${about.example}` : undefined}>
+                <input value={detail} aria-invalid={to === null} onChange={(event) => setDetail(event.target.value)} spellCheck={false} />
+              </Field>
+            )}
           </div>
+          {topics.length > 1 && (
+            <Field label="Topics">
+              <Select label="Topics" value={topic} options={[{ value: "", name: "all topics" }, ...topics.map((name) => ({ value: name, name }))]} onChange={setTopic} />
+            </Field>
+          )}
+          {plan !== undefined && <Preview plan={plan} />}
         </>
       )}
     </Confirm>
+  );
+}
+
+function Preview({ plan }: { plan: OffsetReset }) {
+  return (
+    <>
+      <p className={styles.sum}>
+        <span>
+          Lag before: <b>{plural(plan.total_lag_before, "record")}</b>
+        </span>
+        <span>
+          New lag: <b>{plural(plan.total_lag_after, "record")}</b>
+        </span>
+        {plan.data.some((each) => each.is_clamped) && <span className={styles.clamped}>highlighted offsets were adjusted to the available range</span>}
+      </p>
+      <div className={styles.plan}>
+        <Table label="Changes" columns={COLUMNS} count={plan.data.length} rowAt={(index) => plan.data[index]} rowHeight={30} />
+      </div>
+    </>
   );
 }

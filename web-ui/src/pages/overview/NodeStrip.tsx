@@ -1,16 +1,19 @@
 import { Link } from "@tanstack/react-router";
 import type { BrokerNode, Nodes, Overview } from "../../api/types";
 import { Bar } from "../../design/Bar";
-import { Loading, Panel } from "../../design/Panel";
+import { Panel } from "../../design/Panel";
+import { Pending } from "../../design/Pending";
 import { Status, Tag } from "../../design/Status";
 import { bytes, percent, plural } from "../../format/numbers";
+import type { Live } from "../../live/useLive";
 import { brokerSignal, brokerStateWords } from "../brokers/brokerSignal";
 import { throughputWords } from "../brokers/throughput";
 import { usedDisk } from "../brokers/usedDisk";
 import styles from "./Overview.module.css";
 
 /** Every node of the cluster in a cell: brokers first, since they keep the records. */
-export function NodeStrip({ overview, nodes }: { overview: Overview; nodes: Nodes | undefined }) {
+export function NodeStrip({ overview, nodes: live }: { overview: Overview; nodes: Live<Nodes> }) {
+  const nodes = live.data;
   const { counts, quorum } = overview;
   return (
     <Panel
@@ -20,7 +23,7 @@ export function NodeStrip({ overview, nodes }: { overview: Overview; nodes: Node
       flush
     >
       {nodes === undefined ? (
-        <Loading rows={3} />
+        <Pending of={live} rows={3} />
       ) : (
         <div className={styles.nodes}>
           {Object.entries(nodes.brokers).map(([id, broker]) => (

@@ -2,13 +2,15 @@ import { getRouteApi, Link } from "@tanstack/react-router";
 import { type EventPage, type Health, type Nodes, type Overview as OverviewData, type Range, RANGES, type Series } from "../../api/types";
 import { Chart, newest } from "../../design/Chart";
 import { Segmented } from "../../design/Controls";
-import { Empty, Loading, Panel, ProblemNote } from "../../design/Panel";
+import { Empty, Panel } from "../../design/Panel";
+import { Pending } from "../../design/Pending";
 import { Spark } from "../../design/Spark";
 import { Shape } from "../../design/Status";
 import { bytesPerSecond, count, grouped, perSecond, plural } from "../../format/numbers";
 import { seconds } from "../../format/times";
 import { useIsLost, useLive } from "../../live/useLive";
 import { EventList } from "../events/EventList";
+import { GroupsNotMeasured, MEASURED_GROUPS_MAX } from "../groups/GroupsNotMeasured";
 import { NodeStrip } from "./NodeStrip";
 import styles from "./Overview.module.css";
 import { ProblemList } from "./ProblemList";
@@ -36,8 +38,7 @@ export function Overview() {
   const latest = useLive<EventPage>("events", EVENTS);
   const isLost = useIsLost();
 
-  if (overview.problem !== null) return <ProblemNote problem={overview.problem} />;
-  if (overview.data === undefined) return <Loading rows={12} />;
+  if (overview.data === undefined) return <Pending of={overview} rows={12} />;
   const { health, counts, rates, worstLags, events } = overview.data;
   const values = (name: string) => series.data?.series[name] ?? [];
   const isEmpty = counts.topics === 0;
@@ -83,7 +84,7 @@ export function Overview() {
           actions={<Segmented<Range> label="Range" value={range} options={RANGES} onChange={(chosen) => void navigate({ search: { range: chosen }, replace: true })} />}
         >
           {series.data === undefined ? (
-            <Loading />
+            <Pending of={series} />
           ) : (
             <Chart
               label="Bytes in and out per second"
@@ -99,11 +100,12 @@ export function Overview() {
           )}
         </Panel>
         <Panel title="Highest consumer lag" actions={<Link to="/groups" search={{ sort: "seconds", order: "desc" }}>All groups</Link>} flush>
-          <WorstLags lags={worstLags} />
+          {(counts.groups == null || counts.groups > MEASURED_GROUPS_MAX) && <GroupsNotMeasured />}
+          {counts.groups != null && <WorstLags lags={worstLags} />}
         </Panel>
       </div>
 
-      <NodeStrip overview={overview.data} nodes={nodes.data} />
+      <NodeStrip overview={overview.data} nodes={nodes} />
 
       <Panel title="Recent events" actions={<Link to="/events">All events</Link>} flush>
         <EventList events={latest.data?.items ?? events} linesMax={8} />

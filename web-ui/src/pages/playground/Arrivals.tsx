@@ -1,12 +1,11 @@
 import { useEffect, useRef, useState } from "react";
-import type { StoredRecord } from "../../api/records";
+import { type StoredRecord, viewOf } from "../../api/records";
 import { tail, type TailState } from "../../api/tail";
 import type { Paged, Topic } from "../../api/types";
 import { preview } from "../../decode/layout";
 import { PLAIN, read } from "../../decode/reading";
 import { Status } from "../../design/Status";
-import { clockMs } from "../../format/times";
-import type { Datum } from "../../json/source";
+import { clockMs, recordTime } from "../../format/times";
 import { useLive } from "../../live/useLive";
 import { withNewest } from "./arrivalOrder";
 import styles from "./Playground.module.css";
@@ -14,7 +13,7 @@ import styles from "./Playground.module.css";
 const SHOWN_MAX = 12;
 const EARLIER = "-5";
 
-const words = (value: Datum) => preview(read(value, PLAIN.auto));
+const words = (record: StoredRecord, part: "key" | "value") => preview(read(viewOf(record, part), PLAIN.auto));
 
 /** The newest records of a topic, as its socket brings them. */
 export function Arrivals({ topic, isMade, onSeen }: { topic: string; isMade: boolean; onSeen: (record: StoredRecord) => void }) {
@@ -45,13 +44,13 @@ export function Arrivals({ topic, isMade, onSeen }: { topic: string; isMade: boo
       <ol aria-label={`records of ${topic}`}>
         {records.map((record) => (
           <li key={`${record.partition}@${record.offset}`}>
-            <time>{clockMs(Date.parse(record.timestamp))}</time>
+            <time>{recordTime(record.timestamp, clockMs)}</time>
             <span>
               {record.partition}@{record.offset}
             </span>
-            <code title={words(record.value)}>
-              {record.key === null ? "" : `${words(record.key)} `}
-              {words(record.value)}
+            <code title={words(record, "value")}>
+              {record.key === null ? "" : `${words(record, "key")} `}
+              {words(record, "value")}
             </code>
           </li>
         ))}

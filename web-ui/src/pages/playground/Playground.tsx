@@ -6,6 +6,7 @@ import type { StoredRecord } from "../../api/records";
 import { Code, Field, Segmented } from "../../design/Controls";
 import { PageHead, Panel } from "../../design/Panel";
 import { Shape } from "../../design/Status";
+import { taffrail } from "../../format/shell";
 import { Arrivals } from "./Arrivals";
 import { type Draft, NO_RECORD, text } from "./draft";
 import styles from "./Playground.module.css";
@@ -47,7 +48,7 @@ export function Playground() {
         <Step done={sent !== null}>Send a record. The topic is created automatically.</Step>
         <Step done={isSeen}>{isSeen ? "The record was read back from the topic." : "Wait until the record is read back from the topic."}</Step>
         <Step done={false}>
-          <Link to="/topics/$topic/records" params={{ topic }}>Browse the records</Link> of the topic, or read them with <code>./taffrail consume {topic}</code>
+          <Link to="/topics/$topic/records" params={{ topic }}>Browse the records</Link> of the topic, or read them with <code>{taffrail("consume", [topic])}</code>
         </Step>
       </ol>
       <div className={styles.columns}>

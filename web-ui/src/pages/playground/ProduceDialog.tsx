@@ -1,19 +1,31 @@
-import { useQueryClient } from "@tanstack/react-query";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import type { StoredRecord } from "../../api/records";
+import { SCHEMAS_KEY, subjectsOfTopic } from "../../api/schemas";
 import { Button } from "../../design/Controls";
-import { Dialog } from "../../design/Dialog";
+import { Dialog, useClosedByNavigation } from "../../design/Dialog";
+import { Notice } from "../../design/Panel";
 import { draftOf, NO_RECORD } from "./draft";
 import { ProduceForm } from "./ProduceForm";
 
 /** Produces to a topic from its page. @param again the record that the form begins with */
 export function ProduceDialog({ topic, again, onClose }: { topic: string; again?: StoredRecord | undefined; onClose: () => void }) {
   const cache = useQueryClient();
+  useClosedByNavigation(onClose);
+  const subjects = useQuery({ queryKey: [...SCHEMAS_KEY, "topic", topic], queryFn: ({ signal }) => subjectsOfTopic(topic, signal), enabled: again !== undefined });
+  const unencoded = (["key", "value"] as const).filter(
+    (part) => again?.[part] != null && (part === "key" ? again.decodedKey : again.decodedValue) === null && subjects.data?.some(({ subject }) => subject === `${topic}-${part}`),
+  );
   const [draft, setDraft] = useState(() => (again === undefined ? NO_RECORD : draftOf(again)));
   return (
     <Dialog title={again === undefined ? `Produce to ${topic}` : `Produce again: partition ${again.partition}, offset ${again.offset}`} open onClose={onClose} wide footer={<Button onClick={onClose}>Close</Button>}>
       <div>
+        {unencoded.length > 0 && (
+          <Notice>
+            This record's {unencoded.join(" and ")} was stored without a schema, but the topic now has one. The gateway will encode it with that schema or reject it, so the new record will have different bytes.
+          </Notice>
+        )}
         <ProduceForm
           topic={topic}
           draft={draft}

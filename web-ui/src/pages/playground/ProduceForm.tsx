@@ -1,8 +1,7 @@
 import { type ReactNode, useMemo, useState } from "react";
 import { gatewayAddress } from "../../api/gateway";
-import { Refused } from "../../api/http";
-import { produce, type Produced } from "../../api/produce";
-import type { Problem } from "../../api/types";
+import { produce, type Produced, type ProduceRequest } from "../../api/produce";
+import { useAction } from "../../api/useAction";
 import { Button, Code, Field } from "../../design/Controls";
 import { ProblemNote } from "../../design/Panel";
 import { Shape } from "../../design/Status";
@@ -11,7 +10,7 @@ import { type Draft, faultOf, type HeaderDraft, type Kind, KINDS, type Part, req
 import styles from "./Playground.module.css";
 import { type Language, LANGUAGE_NAMES, requestSnippet } from "./snippets";
 
-const KIND_NAMES: Record<Kind, string> = { text: "text", int: "int (4 bytes)", long: "long (8 bytes)", base64: "base64" };
+const KIND_NAMES: Record<Kind, string> = { text: "text", int: "int (4 bytes)", long: "long (8 bytes)", base64: "base64", schema: "JSON with its schema" };
 /** A field of a page becomes slow with more. */
 const EDITED_CHARS_MAX = 100_000;
 const SHOWN_CHARS_MAX = 4_000;
@@ -31,30 +30,19 @@ interface ProduceFormProps {
 
 /** Produces a record through the public API, and shows the request. */
 export function ProduceForm({ topic, draft, onDraft, onSent, language, children, after, isOpen = false }: ProduceFormProps) {
-  const [sent, setSent] = useState<(Produced & { tookMs: number }) | null>(null);
-  const [problem, setProblem] = useState<Problem | null>(null);
-  const [isSending, setSending] = useState(false);
   const parts = [draft.key, ...(draft.value === null ? [] : [draft.value]), ...draft.headers.flatMap(({ value }) => (value === null ? [] : [value]))];
-  const isReady = parts.every((part) => faultOf(part) === null) && draft.headers.every(({ name }) => name !== "");
+  const isReady = parts.every((part) => faultOf(part) === null) && draft.headers.every(({ name, isStored }) => name !== "" || isStored === true);
   const request = useMemo(() => (isReady ? requestOf(topic, draft) : null), [isReady, topic, draft]);
   const snippet = useMemo(() => (request === null ? "" : requestSnippet(language, gatewayAddress(), request)), [language, request]);
   const change = (part: Partial<Draft>) => onDraft({ ...draft, ...part });
 
-  const send = async () => {
-    if (request === null) return;
-    setProblem(null);
-    setSending(true);
+  const sending = useAction(async (ready: ProduceRequest) => {
     const beganMs = performance.now();
-    try {
-      const answer = await produce(request);
-      setSent({ ...answer, tookMs: performance.now() - beganMs });
-      onSent(answer);
-    } catch (failure) {
-      setProblem(failure instanceof Refused ? failure.problem : { title: "Failed", status: 0, detail: String(failure) });
-    } finally {
-      setSending(false);
-    }
-  };
+    const response = await produce(ready);
+    onSent(response);
+    return { ...response, tookMs: performance.now() - beganMs };
+  });
+  const { result: sent, problem, isRunning: isSending } = sending;
 
   return (
     <>
@@ -62,7 +50,7 @@ export function ProduceForm({ topic, draft, onDraft, onSent, language, children,
         className={styles.form}
         onSubmit={(event) => {
           event.preventDefault();
-          void send();
+          if (request !== null) sending.run(request);
         }}
       >
         <div className={children === undefined ? undefined : styles.pair}>
@@ -87,7 +75,7 @@ export function ProduceForm({ topic, draft, onDraft, onSent, language, children,
           <Button look="primary" type="submit" disabled={!isReady || isSending}>
             {isSending ? "Sending …" : "Send"}
           </Button>
-          {sent !== null && problem === null && (
+          {sent !== undefined && (
             <span role="status">
               <Shape signal="ok" size={9} /> partition {sent.partition}, offset {sent.offset}: committed after {sent.tookMs.toFixed(0)} ms {after?.(sent)}
             </span>
@@ -122,11 +110,11 @@ function PartField({ label, part, onChange, placeholder, isLong = false }: PartF
   }
   return (
     <div className={styles.part}>
-      <Field label={label} hint={fault ?? undefined}>
+      <Field label={label} hint={fault ?? (part.kind === "schema" ? `Schema ID ${part.original?.decoded.schemaId}` : undefined)}>
         {isLong ? <textarea rows={5} {...field} /> : <input {...field} />}
       </Field>
       <select aria-label={isLong ? "Value type" : "Key type"} value={part.kind} onChange={(event) => onChange({ ...part, kind: event.target.value as Kind })}>
-        {KINDS.map((kind) => (
+        {[...KINDS, ...(part.original === undefined ? [] : ["schema" as const])].map((kind) => (
           <option key={kind} value={kind}>
             {KIND_NAMES[kind]}
           </option>

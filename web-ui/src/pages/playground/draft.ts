@@ -1,21 +1,26 @@
 // A record that is being written in the form, and the request that stores it byte for byte.
 import type { ProduceRequest } from "../../api/produce";
-import { headersOf, type StoredRecord } from "../../api/records";
-import { textOf, toBase64 } from "../../decode/bytes";
-import { bytesOf } from "../../decode/reading";
-import type { Datum } from "../../json/source";
+import { type Decoded, headersOf, type StoredBytes, type StoredRecord } from "../../api/records";
+import { fromBase64, textOf, toBase64 } from "../../decode/bytes";
+import { isJson } from "../../decode/reading";
+import { inOneLine } from "../../json/source";
 
 /** How a field's text becomes bytes. */
 export const KINDS = ["text", "int", "long", "base64"] as const;
-export type Kind = (typeof KINDS)[number];
+/** `schema` is JSON that the gateway encodes with the schema of the original record. */
+export type Kind = (typeof KINDS)[number] | "schema";
 
 export interface Part {
   kind: Kind;
   text: string;
+  /** Of a key or a value that was stored with a schema. */
+  original?: { bytes: StoredBytes; decoded: Decoded };
 }
 
 export interface HeaderDraft {
   name: string;
+  /** Whether it is from a stored record, where a name can be empty. */
+  isStored?: true;
   /** Null for a header without a value. */
   value: Part | null;
 }
@@ -37,20 +42,20 @@ export const NO_RECORD: Draft = { key: text(""), value: text(""), headers: [], p
 /** Fields of a page change carriage returns, and a field of one line drops line feeds. */
 const changesInField = (words: string, isLine: boolean) => words.includes("\r") || words.includes("\0") || (isLine && words.includes("\n"));
 
-function partOf(value: Datum, isLine: boolean): Part | null {
-  const bytes = bytesOf(value);
+function partOf(bytes: StoredBytes | null, isLine: boolean, decoded: Decoded | null = null): Part | null {
   if (bytes === null) return null;
-  const words = textOf(bytes);
-  return words === null || changesInField(words, isLine) ? { kind: "base64", text: toBase64(bytes) } : text(words);
+  if (decoded !== null) return { kind: "schema", text: inOneLine(decoded.json), original: { bytes, decoded } };
+  const words = textOf(fromBase64(bytes.base64));
+  return words === null || changesInField(words, isLine) ? { kind: "base64", text: bytes.base64 } : text(words);
 }
 
 /** The same record again. */
 export function draftOf(record: StoredRecord): Draft {
-  const key = partOf(record.key, true);
+  const key = partOf(record.key, true, record.decodedKey);
   return {
     key: key === null ? text("") : key.text === "" ? { kind: "base64", text: "" } : key,
-    value: partOf(record.value, false),
-    headers: headersOf(record).map(([name, value]) => ({ name, value: partOf(value, true) })),
+    value: partOf(record.value, false, record.decodedValue),
+    headers: headersOf(record).map(([name, value]) => ({ name, value: partOf(value, true), isStored: true })),
     partition: String(record.partition),
   };
 }
@@ -61,6 +66,7 @@ const BYTES = { int: 4, long: 8 } as const;
 /** What is wrong with a part, in words; null when it can be sent. */
 export function faultOf({ kind, text: words }: Part): string | null {
   if (kind === "text") return null;
+  if (kind === "schema") return isJson(words) ? null : "Enter valid JSON.";
   if (kind === "base64") return /^[A-Za-z0-9+/\s]*={0,2}\s*$/.test(words) && words.replace(/[\s=]/g, "").length % 4 !== 1 ? null : "Enter valid base64.";
   const [least, most] = LIMITS[kind];
   if (!/^-?\d+$/.test(words.trim())) return "Enter an integer.";
@@ -77,14 +83,20 @@ function numberBytes(kind: "int" | "long", words: string): Uint8Array {
   return bytes;
 }
 
+/** Encoding the decoded view again need not give the stored bytes, so only an edited part is encoded. */
+const isEdited = ({ text: words, original }: Part) => original !== undefined && words !== inOneLine(original.decoded.json);
+
+const schemaParameter = (name: string, part: Part | null) => (part?.kind === "schema" && isEdited(part) ? `&${name}_schema_id=${part.original!.decoded.schemaId}` : "");
+
 function jsonOf(part: Part | null): string {
   if (part === null) return "null";
-  if (part.kind === "text") return JSON.stringify(part.text);
+  if (part.kind === "schema" && !isEdited(part)) return JSON.stringify(part.original!.bytes);
+  if (part.kind === "text" || part.kind === "schema") return JSON.stringify(part.text);
   return `{"base64":"${part.kind === "base64" ? part.text.replace(/\s/g, "") : toBase64(numberBytes(part.kind, part.text))}"}`;
 }
 
 /** A header of HTTP has such characters, and no spaces at its ends. */
-const FITS_A_HEADER = /^[\x21-\x7e](?:[\x20-\x7e]*[\x21-\x7e])?$/;
+export const FITS_A_HEADER = /^[\x21-\x7e](?:[\x20-\x7e]*[\x21-\x7e])?$/;
 
 /** Above this a shell takes a value only from its input, which adds a line end: harmless behind an object, and wrong in a text. */
 const PLAIN_CHARS_MAX = 100_000;
@@ -104,5 +116,5 @@ export function requestOf(topic: string, { key, value, headers, partition }: Dra
     ...(headers.length === 0 ? [] : [`"headers":{${headers.map((header) => `${JSON.stringify(header.name)}:${jsonOf(header.value)}`).join(",")}}`]),
     ...(place === "" ? [] : [`"partition":${/^\d+$/.test(place) ? place : JSON.stringify(place)}`]),
   ];
-  return { path: `${path}?mode=record`, headers: { "Content-Type": "application/x-ndjson" }, body: `{${members.join(",")}}` };
+  return { path: `${path}?mode=record${schemaParameter("key", key)}${schemaParameter("value", value)}`, headers: { "Content-Type": "application/x-ndjson" }, body: `{${members.join(",")}}` };
 }

@@ -1,5 +1,7 @@
 // The same request in the words of three languages, each complete: pasted into a file it runs.
-import type { ProduceRequest } from "../../api/produce";
+import { keyHeader, type ProduceRequest } from "../../api/produce";
+import { curlData, shellCommand, shellWord, taffrail } from "../../format/shell";
+import { FITS_A_HEADER } from "./draft";
 
 export const LANGUAGES = ["curl", "javascript", "python"] as const;
 export type Language = (typeof LANGUAGES)[number];
@@ -12,28 +14,21 @@ export interface Produce {
   value: string;
 }
 
-const shell = (text: string) => `'${text.replaceAll("'", "'\\''")}'`;
-
 /** JSON strings are valid in JavaScript, and in Python except for single surrogates. */
 const quoted = (text: string) => JSON.stringify(text);
 
 /** The record on our own command line. */
 export function cliSnippet({ topic, key, value }: Omit<Produce, "origin">): string {
-  return [`./taffrail produce ${shell(topic)}`, ...(key === "" ? [] : [`-k ${shell(key)}`]), shell(value)].join(" ");
+  return taffrail("produce", [topic, value], { "-k": key === "" ? null : key });
 }
 
 /** @param path another door that takes records in the same way */
 export function produceSnippet(language: Language, { origin, topic, key, value }: Produce, path = `/topics/${encodeURIComponent(topic)}/records`): string {
-  return requestSnippet(language, origin, { path, headers: key === "" ? {} : { "Kafka-Key": key }, body: value });
+  return requestSnippet(language, origin, { path, headers: FITS_A_HEADER.test(key) ? { "Kafka-Key": key } : keyHeader(key), body: value });
 }
 
 /** A shell takes no longer word than this on a command line. */
 const WORD_BYTES_MAX = 100_000;
-
-/** For curl a leading @ names a file, unless it is told that the data is raw. */
-function curlData(body: string): string {
-  return `${body.startsWith("@") ? "--data-raw" : "-d"} ${shell(body)}`;
-}
 
 export function requestSnippet(language: Language, origin: string, { path, headers, body }: ProduceRequest): string {
   const url = origin + path;
@@ -41,9 +36,9 @@ export function requestSnippet(language: Language, origin: string, { path, heade
   const asObject = (between: string) => `{ ${named.map(([name, value]) => `${quoted(name)}: ${quoted(value)}`).join(between)} }`;
   switch (language) {
     case "curl": {
-      const options = named.map(([name, value]) => `-H ${shell(`${name}: ${value}`)}`);
-      if (body.length > WORD_BYTES_MAX) return [`curl --data-binary @-`, ...options, `${shell(url)} <<'END'`].join(" \\\n  ") + `\n${body}\nEND`;
-      return [`curl ${curlData(body)}`, ...options, shell(url)].join(" \\\n  ");
+      const options = named.map(([name, value]) => `-H ${shellWord(`${name}: ${value}`)}`);
+      if (body.length > WORD_BYTES_MAX) return [`curl --data-binary @-`, ...options, `${shellWord(url)} <<'END'`].join(" \\\n  ") + `\n${body}\nEND`;
+      return [shellCommand("curl", ...curlData(body)), ...options, shellWord(url)].join(" \\\n  ");
     }
     case "javascript":
       return [
@@ -73,7 +68,7 @@ export function consumeSnippet(language: Language, origin: string, topic: string
   const path = `/topics/${encodeURIComponent(topic)}`;
   switch (language) {
     case "curl":
-      return `curl -N ${shell(`${origin}${path}/sse?from=-10`)}`;
+      return `curl -N ${shellWord(`${origin}${path}/sse?from=-10`)}`;
     case "javascript":
       return [
         `const socket = new WebSocket(${quoted(`${origin.replace(/^http/, "ws")}${path}/ws?from=-10`)});`,

@@ -1,11 +1,14 @@
 import { getRouteApi } from "@tanstack/react-router";
 import { useState } from "react";
-import { reassign } from "../../api/admin";
+import { reassign, type ReassignmentTarget } from "../../api/admin";
+import { type Plan, recreated } from "../../api/plan";
 import type { Nodes, Paged, Topic, TopicDetail } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
+import { Confirm } from "../../design/Confirm";
 import { Button, Field } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
-import { Empty, Loading, PageHead, Panel, ProblemNote } from "../../design/Panel";
+import { Empty, PageHead, Panel } from "../../design/Panel";
+import { Pending } from "../../design/Pending";
+import { RejectedPartitions } from "../../design/RejectedPartitions";
 import { type Column, Table } from "../../design/Table";
 import { bytes, plural } from "../../format/numbers";
 import { useLive } from "../../live/useLive";
@@ -81,20 +84,21 @@ function TopicChoice({ chosen }: { chosen: string | undefined }) {
   );
 }
 
+const toCopy = (moves: PlannedMove[]) => bytes(moves.reduce((sum, move) => sum + move.bytes, 0));
+
 function Planner({ topic: name, clusterId }: { topic: string; clusterId: string | undefined }) {
   const topic = useLive<TopicDetail>("topic", { name });
   const nodes = useLive<Nodes>("nodes");
   const [replicas, setReplicas] = useState<number | null>(null);
   const [without, setWithout] = useState<number[]>([]);
-  const [isAsking, setAsking] = useState(false);
-  if (topic.problem !== null) return <ProblemNote problem={topic.problem} />;
-  if (topic.data === undefined || nodes.data === undefined) return <Loading rows={8} />;
+  // The plan on the page follows the cluster. The dialog keeps the one that the user chose.
+  const [chosen, setChosen] = useState<{ topic: TopicDetail; moves: PlannedMove[] } | null>(null);
+  if (topic.data === undefined) return <Pending of={topic} rows={8} />;
+  if (nodes.data === undefined) return <Pending of={nodes} rows={8} />;
   const { brokers } = nodes.data;
   const wanted = replicas ?? topic.data.replicationFactor;
   const usable = Object.entries(brokers).filter(([id, broker]) => broker.state === "up" && !without.includes(Number(id))).length;
   const moves = plan(topic.data.partitionsById, brokers, { replicas: wanted, without });
-  const toCopy = moves.reduce((sum, move) => sum + move.bytes, 0);
-
   return (
     <>
       <Panel title="Target">
@@ -121,9 +125,9 @@ function Planner({ topic: name, clusterId }: { topic: string; clusterId: string 
       </Panel>
       <Panel
         title="Plan"
-        note={moves.length === 0 ? "" : `${moves.length} of ${plural(topic.data.partitions, "partition")} will change, ${bytes(toCopy)} to copy`}
+        note={moves.length === 0 ? "" : `${moves.length} of ${plural(topic.data.partitions, "partition")} will change, ${toCopy(moves)} to copy`}
         actions={
-          <Button look="primary" disabled={moves.length === 0 || clusterId === undefined} onClick={() => setAsking(true)}>
+          <Button look="primary" disabled={moves.length === 0 || clusterId === undefined} onClick={() => setChosen({ topic: topic.data!, moves })}>
             Apply plan
           </Button>
         }
@@ -144,14 +148,28 @@ function Planner({ topic: name, clusterId }: { topic: string; clusterId: string 
           }
         />
       </Panel>
-      {clusterId !== undefined && (
-        <Confirm title={`Reassign partitions of ${name}?`} open={isAsking} onClose={() => setAsking(false)} action="Start" change={reassign(clusterId, asMoves(name, moves))}>
-          <p>
-            This changes the replicas of {plural(moves.length, "partition")} and copies {bytes(toCopy)} between brokers. A partition keeps its old replicas until all new ones are in sync. You can
-            cancel a reassignment below while it is in progress.
-          </p>
-        </Confirm>
-      )}
+      {clusterId !== undefined && chosen !== null && <ConfirmMoves clusterId={clusterId} {...chosen} onClose={() => setChosen(null)} />}
     </>
+  );
+}
+
+function ConfirmMoves({ clusterId, topic, moves, onClose }: { clusterId: string; topic: TopicDetail; moves: PlannedMove[]; onClose: () => void }) {
+  const mismatch = (planned: Plan<ReassignmentTarget>) => {
+    // During a reassignment, the page also lists the replicas that are being removed.
+    const moved = planned.targets.find((target) => target.before?.some((id) => !topic.partitionsById[target.partition_id]?.replicas.includes(id)));
+    return recreated(topic, planned) ?? (moved === undefined ? null : `The replicas of partition ${moved.partition_id} have changed. Close this dialog, and review the new plan.`);
+  };
+  return (
+    <Confirm<Plan<ReassignmentTarget>> title={`Reassign partitions of ${topic.name}?`} onClose={onClose} action="Start" change={reassign(clusterId, asMoves(topic.name, moves))} mismatch={mismatch}>
+      {(planned) => (
+        <>
+          <p>
+            This changes the replicas of {plural(moves.length, "partition")} and copies {toCopy(moves)} between brokers. A partition keeps its old replicas until all new ones are in sync. You can cancel a
+            reassignment while it is in progress.
+          </p>
+          <RejectedPartitions plan={planned} />
+        </>
+      )}
+    </Confirm>
   );
 }

@@ -1,11 +1,13 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { type Reassignment, reassign, reassignments } from "../../api/admin";
+import { reassign, type Reassignment, reassignments, type ReassignmentTarget } from "../../api/admin";
+import type { Plan } from "../../api/plan";
 import type { TopicDetail } from "../../api/types";
 import { Bar } from "../../design/Bar";
+import { Confirm } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
 import { Empty, Panel } from "../../design/Panel";
+import { Pending } from "../../design/Pending";
 import { type Column, Table } from "../../design/Table";
 import { plural } from "../../format/numbers";
 import { useLive } from "../../live/useLive";
@@ -19,6 +21,7 @@ export function UnderWay({ clusterId }: { clusterId: string }) {
   const found = useQuery({ queryKey: ["reassignments", clusterId], queryFn: () => reassignments(clusterId), refetchInterval: POLL_MS });
   const [cancelled, setCancelled] = useState<Reassignment | null>(null);
   const moves = found.data ?? [];
+  const empty = found.data === undefined ? <Pending of={found} rows={2} /> : <Empty title="No reassignment in progress">Progress appears here after you apply a plan.</Empty>;
   const columns: Column<Reassignment>[] = [
     { key: "partition", title: "Partition", width: "minmax(150px, 1.2fr)", cell: (move) => `${move.topic_name}-${move.partition_id}` },
     { key: "adding", title: "Adding", width: "90px", cell: (move) => move.adding_replicas.join(", ") || <span className="soft">–</span> },
@@ -38,15 +41,17 @@ export function UnderWay({ clusterId }: { clusterId: string }) {
   ];
   return (
     <Panel title="In progress" note={moves.length === 0 ? "" : plural(moves.length, "partition")} flush>
-      <Table label="Reassignments in progress" columns={columns} count={moves.length} rowAt={(index) => moves[index]} {...(moves.length > VIRTUAL_FROM ? { height: 420 } : {})} empty={<Empty title="No reassignment in progress">Progress appears here after you apply a plan.</Empty>} />
+      <Table label="Reassignments in progress" columns={columns} count={moves.length} rowAt={(index) => moves[index]} {...(moves.length > VIRTUAL_FROM ? { height: 420 } : {})} empty={empty} />
       {cancelled !== null && (
-        <Confirm
+        <Confirm<Plan<ReassignmentTarget>>
           title={`Cancel the reassignment of ${cancelled.topic_name}-${cancelled.partition_id}?`}
-          open
           onClose={() => setCancelled(null)}
           action="Cancel reassignment"
           isDanger
           change={reassign(clusterId, [{ topic_name: cancelled.topic_name, partition_id: cancelled.partition_id, replicas: null }])}
+          mismatch={({ targets: [now] }) =>
+            cancelled.adding_replicas.every((id) => now?.before?.includes(id)) && !cancelled.removing_replicas.some((id) => now?.before?.includes(id)) ? null : "The partition now has a different reassignment. Close this dialog, and check the list."
+          }
           onDone={() => void found.refetch()}
         >
           <p>The partition keeps its previous replicas.{cancelled.adding_replicas.length > 0 && ` The new replicas on broker ${cancelled.adding_replicas.join(", ")} are deleted.`}</p>

@@ -1,9 +1,9 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { changeCompatibility, type Level, LEVELS, SCHEMAS_KEY, type Subject } from "../../api/schemas";
+import { Confirm } from "../../design/Confirm";
 import { Field, Select } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
-import { quoted } from "../../api/admin";
+import { taffrail } from "../../format/shell";
 import { levelWords } from "./levels";
 
 type Choice = Level | "default";
@@ -18,11 +18,10 @@ export function ChangeCompatibility({ subject, onClose }: { subject: Subject; on
   return (
     <Confirm
       title={`Compatibility of ${subject.name}`}
-      open
       onClose={onClose}
       action="Change"
       change={isChange ? changeCompatibility(subject.name, choice === "default" ? null : choice) : null}
-      command={`./taffrail schema config ${quoted(subject.name)} ${choice}`}
+      command={taffrail("schema config", [subject.name, choice])}
       onDone={() => void cache.invalidateQueries({ queryKey: SCHEMAS_KEY })}
     >
       <Field label="Compatibility" hint={choice === "default" ? "The subject uses the registry's default compatibility level." : `With ${choice}, ${levelWords(choice)}. Existing versions are not affected.`}>

@@ -1,10 +1,10 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
-import { quoted } from "../../api/admin";
 import { deleteSchemas, SCHEMAS_KEY, type SchemaVersion } from "../../api/schemas";
+import { Confirm } from "../../design/Confirm";
 import { Field, Select } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
+import { taffrail } from "../../format/shell";
 
 /** Deletes versions. Those that are deleted already can go for good, which their records notice. */
 export function DeleteSchemas({ name, versions, onClose }: { name: string; versions: SchemaVersion[]; onClose: () => void }) {
@@ -15,18 +15,19 @@ export function DeleteSchemas({ name, versions, onClose }: { name: string; versi
   const offered = isPermanent ? versions : present;
   const [choice, setChoice] = useState("");
   const version = choice === "" ? null : Number(choice);
-  const ids = offered.filter((each) => version === null || each.version === version).map((each) => each.id);
+  const chosen = offered.filter((each) => version === null || each.version === version);
+  const ids = chosen.map((each) => each.id);
   const isAll = version === null || offered.length === 1;
-  const words = ["./taffrail schema delete", quoted(name), ...(version === null ? [] : [`--version ${version}`]), ...(isPermanent ? ["--permanent"] : [])];
+  const listOf = (all: { version?: unknown; id?: unknown }[]) => all.map((each) => `${String(each.version)}:${String(each.id)}`).toSorted().join();
   return (
     <Confirm
       title={isPermanent ? `Delete ${name} permanently?` : `Delete ${name}?`}
-      open
       onClose={onClose}
       isDanger
       action={isPermanent ? "Delete permanently" : "Delete"}
       change={deleteSchemas(name, version, isPermanent)}
-      command={words.join(" ")}
+      mismatch={(plan) => (listOf(plan.targets) === listOf(chosen) ? null : `The versions of ${name} have changed. Reload the page to see them.`)}
+      command={taffrail("schema delete", [name], { "--version": version, "--permanent": isPermanent })}
       onDone={() => {
         const refresh = () => cache.invalidateQueries({ queryKey: SCHEMAS_KEY });
         // This page would ask for what is gone.

@@ -1,19 +1,19 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
-import { quoted } from "../../api/admin";
-import { Refused } from "../../api/http";
 import { type Draft, type Language, LANGUAGE_NAMES, LANGUAGES, languageOf, objectionsTo, readSuggestion, register, SCHEMAS_KEY, type SchemaVersion, type Subject } from "../../api/schemas";
+import { useSettled } from "../../app/useSettled";
+import { Confirm } from "../../design/Confirm";
 import { Button, Field, Select } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
-import { Panel, ProblemNote } from "../../design/Panel";
+import { Panel } from "../../design/Panel";
+import { Failure } from "../../design/Pending";
 import { plural } from "../../format/numbers";
+import { taffrail } from "../../format/shell";
 import { readable } from "../../schema/differences";
 import { draftIn } from "../../schema/file";
 import { readReferences, writeReferences } from "../../schema/references";
 import { Differences } from "./Differences";
 import styles from "./Schemas.module.css";
-import { useSettled } from "./useSettled";
 import { Verdict, WRITABLE } from "./Verdict";
 
 const ROWS = 26;
@@ -80,7 +80,7 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
         }
       >
         <div className={styles.form}>
-          {suggestion.error instanceof Refused && <ProblemNote problem={{ ...suggestion.error.problem, title: "No schema inferred" }} />}
+          <Failure of={suggestion} title="No schema inferred" />
           {suggestion.data !== undefined && (
             <div role="status">
               <p>
@@ -128,20 +128,21 @@ export function Editor({ subject, latest, topic, infers, mayRegister }: EditorPr
           </Panel>
         )}
       </div>
-      <Confirm
-        title={`Register a schema for ${subject.name}?`}
-        open={isConfirming}
-        onClose={() => setConfirming(false)}
-        action="Register"
-        change={isAccepted ? register(subject.name, draft) : null}
-        command={`./taffrail schema register ${quoted(subject.name)} FILE`}
-        onDone={() => {
-          void cache.invalidateQueries({ queryKey: SCHEMAS_KEY });
-          void navigate({ to: "/schemas/$subject", params: { subject: subject.name } });
-        }}
-      >
-        <p>{latest === undefined ? "The schema becomes the first version of the subject." : `The schema becomes the next version. Version ${latest.version} remains available.`}</p>
-      </Confirm>
+      {isConfirming && (
+        <Confirm
+          title={`Register a schema for ${subject.name}?`}
+          onClose={() => setConfirming(false)}
+          action="Register"
+          change={isAccepted ? register(subject.name, draft) : null}
+          command={taffrail("schema register", [subject.name, "FILE"])}
+          onDone={() => {
+            void cache.invalidateQueries({ queryKey: SCHEMAS_KEY });
+            void navigate({ to: "/schemas/$subject", params: { subject: subject.name } });
+          }}
+        >
+          <p>{latest === undefined ? "The schema becomes the first version of the subject." : `The schema becomes the next version. Version ${latest.version} remains available.`}</p>
+        </Confirm>
+      )}
     </div>
   );
 }

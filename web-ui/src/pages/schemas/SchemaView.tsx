@@ -1,10 +1,11 @@
 import { useState } from "react";
 import { type Language, languageOf, type SchemaVersion } from "../../api/schemas";
 import { Copy, Segmented } from "../../design/Controls";
-import { Panel } from "../../design/Panel";
+import { Notice, Panel } from "../../design/Panel";
 import { type Column, Table } from "../../design/Table";
+import { grouped } from "../../format/numbers";
 import { readable } from "../../schema/differences";
-import { type Field, fieldsOf } from "../../schema/fields";
+import { type Field, FIELDS_MAX, fieldsOf } from "../../schema/fields";
 import styles from "./Schemas.module.css";
 
 type View = "Fields" | "Text";
@@ -42,6 +43,7 @@ export function SchemaView({ version, title }: { version: SchemaVersion; title: 
         </>
       }
     >
+      {view === "Fields" && (fields?.length ?? 0) >= FIELDS_MAX && <Notice>Only the first {grouped(FIELDS_MAX)} fields are listed. Select Text for the whole schema.</Notice>}
       {view === "Fields" && fields !== null ? (
         <Table label={`Fields of version ${version.version}`} columns={columnsOf(language)} count={fields.length} rowAt={(index) => fields[index]} />
       ) : (

@@ -2,9 +2,9 @@ import { useQuery } from "@tanstack/react-query";
 import { getRouteApi, Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { LANGUAGE_NAMES, placeOf, readSubjects, SCHEMAS_KEY, type SubjectRow } from "../../api/schemas";
-import { Refused } from "../../api/http";
 import { Button, Search } from "../../design/Controls";
 import { Empty, Loading, PageHead, Panel, ProblemNote } from "../../design/Panel";
+import { failureOf } from "../../design/Pending";
 import { Tag } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { plural } from "../../format/numbers";
@@ -64,7 +64,7 @@ export function Schemas() {
   const navigate = route.useNavigate();
   const [isNaming, setNaming] = useState(false);
   const subjects = useQuery({ queryKey: [...SCHEMAS_KEY, "list", deleted === true], queryFn: ({ signal }) => readSubjects(deleted === true, signal), refetchInterval: REFRESH_MS });
-  const problem = subjects.error instanceof Refused ? subjects.error.problem : null;
+  const problem = failureOf(subjects);
   const found = (subjects.data ?? []).filter((row) => row.subject.toLowerCase().includes(q.trim().toLowerCase()));
 
   return (

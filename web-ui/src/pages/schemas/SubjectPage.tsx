@@ -1,12 +1,12 @@
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi, Link } from "@tanstack/react-router";
 import { useState } from "react";
-import { Refused } from "../../api/http";
 import { LANGUAGE_NAMES, languageOf, placeOf, readSubject, SCHEMAS_KEY, type SchemaVersion } from "../../api/schemas";
 import type { TopicDetail } from "../../api/types";
 import { useNow } from "../../app/useNow";
 import { Button, Select } from "../../design/Controls";
-import { Fact, Facts, Loading, PageHead, Panel, ProblemNote } from "../../design/Panel";
+import { Fact, Facts, PageHead, Panel } from "../../design/Panel";
+import { failureOf, Pending } from "../../design/Pending";
 import { Tag } from "../../design/Status";
 import { ago, dateTime } from "../../format/times";
 import { useLive } from "../../live/useLive";
@@ -31,8 +31,7 @@ export function SubjectPage() {
   const topic = useLive<TopicDetail>("topic", { name: place?.topic ?? "" }, { enabled: place !== null });
   const [dialog, setDialog] = useState<"compatibility" | "delete" | null>(null);
 
-  if (subject.error instanceof Refused) return <ProblemNote problem={subject.error.problem} />;
-  if (subject.data === undefined) return <Loading rows={12} />;
+  if (subject.data === undefined || failureOf(subject) !== null) return <Pending of={subject} rows={12} />;
   const { versions, compatibility } = subject.data;
   const present = versions.filter((version) => version.deleted !== true);
   const latest = present.at(-1);
@@ -69,7 +68,7 @@ export function SubjectPage() {
         {place !== null && (
           <span className="soft">
             {place.part === "keys" ? "key" : "value"} schema of topic{" "}
-            {topic.problem === null ? (
+            {topic.problem?.status !== 404 ? (
               <Link to="/topics/$topic/schema" params={{ topic: place.topic }}>
                 {place.topic}
               </Link>

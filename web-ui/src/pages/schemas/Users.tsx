@@ -3,6 +3,7 @@ import { Link } from "@tanstack/react-router";
 import { readUsers, SCHEMAS_KEY, type SchemaVersion } from "../../api/schemas";
 import type { TopicDetail } from "../../api/types";
 import { Panel } from "../../design/Panel";
+import { Failure } from "../../design/Pending";
 import styles from "./Schemas.module.css";
 
 /** Who uses a version: schemas that refer to it, and the consumer groups of its topic. */
@@ -15,6 +16,7 @@ export function Users({ subject, version, topic }: { subject: string; version: S
       <div className={styles.users}>
         <span className="soft">Schemas:</span>
         {users.data?.length === 0 && "none"}
+        <Failure of={users} />
         {users.data?.map((user) => (
           <Link key={`${user.subject} ${user.version}`} to="/schemas/$subject" params={{ subject: user.subject }} search={{ version: user.version }}>
             {user.subject} version {user.version}
@@ -24,7 +26,7 @@ export function Users({ subject, version, topic }: { subject: string; version: S
       {topic !== undefined && (
         <div className={styles.users}>
           <span className="soft">Consumer groups of {topic.name}:</span>
-          {groups.length === 0 && "none"}
+          {groups.length === 0 && (topic.groupsComplete === false ? "unknown" : "none")}
           {groups.map((group) => (
             <Link key={group} to="/groups/$group" params={{ group }}>
               {group}

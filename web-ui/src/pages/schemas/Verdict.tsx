@@ -1,4 +1,4 @@
-import { Refused } from "../../api/http";
+import { problemFrom } from "../../api/http";
 import type { Subject } from "../../api/schemas";
 import { Status } from "../../design/Status";
 import { levelWords } from "./levels";
@@ -31,8 +31,8 @@ export function Verdict({ subject, known, isEmpty, isPending, error, objections 
   if (error !== null && !isPending) {
     return (
       <div className={styles.verdict} role="status">
-        <Status signal="bad">{error instanceof Refused && error.problem.status !== INVALID ? "The schema could not be checked" : "This is not a valid schema"}</Status>
-        <p>{error instanceof Refused ? error.problem.detail : error.message}</p>
+        <Status signal="bad">{problemFrom(error).status !== INVALID ? "The schema could not be checked" : "This is not a valid schema"}</Status>
+        <p>{problemFrom(error).detail}</p>
       </div>
     );
   }

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { type Acl, addAcl } from "../../api/access";
+import { Confirm } from "../../design/Confirm";
 import { Field, Segmented } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
 import { ResourceFields, type Wanted } from "./ResourceFields";
 import styles from "./Security.module.css";
 
@@ -24,7 +24,7 @@ export function AddAcl({ clusterId, user, onClose, onDone }: { clusterId: string
     permission,
   };
   return (
-    <Confirm title={user === "*" ? "Add an ACL for all users" : `Add an ACL for ${user}`} open onClose={onClose} action="Add ACL" change={isWhole ? addAcl(clusterId, acl) : null} onDone={onDone}>
+    <Confirm title={user === "*" ? "Add an ACL for all users" : `Add an ACL for ${user}`} onClose={onClose} action="Add ACL" change={isWhole ? addAcl(clusterId, acl) : null} onDone={onDone}>
       <div className={styles.form}>
         <Segmented label="Permission" value={permission} options={PERMISSIONS} names={{ ALLOW: "Allow", DENY: "Deny" }} onChange={setPermission} />
         <ResourceFields value={wanted} onChange={setWanted} />

@@ -1,20 +1,22 @@
 import { useState } from "react";
 import { setPassword } from "../../api/access";
+import { Confirm } from "../../design/Confirm";
 import { Field } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
 
 /** @param user who gets another password; without one, a new user */
-export function PasswordDialog({ clusterId, user = "", onClose, onDone }: { clusterId: string; user?: string; onClose: () => void; onDone: () => void }) {
+export function PasswordDialog({ clusterId, user = "", hasPassword = false, onClose, onDone }: { clusterId: string; user?: string; hasPassword?: boolean; onClose: () => void; onDone: () => void }) {
   const [name, setName] = useState(user);
   const [password, setTyped] = useState("");
   const isNew = user === "";
   return (
     <Confirm
       title={isNew ? "Add a user" : `New password for ${user}`}
-      open
       onClose={onClose}
       action={isNew ? "Add user" : "Set password"}
       change={name !== "" && password !== "" ? setPassword(clusterId, name, password) : null}
+      mismatch={({ targets: [now] }) =>
+        now?.exists === hasPassword ? null : hasPassword ? `The password of ${name} was deleted. Reload the page.` : `User ${name} already exists. To replace the password, reload the page and select the user.`
+      }
       isSecret
       onDone={onDone}
     >

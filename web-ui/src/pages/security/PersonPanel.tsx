@@ -1,8 +1,9 @@
 import { useState } from "react";
 import { type Acl, type ApiKey, createKey, deleteKey, deleteUser, removeAcl } from "../../api/access";
 import type { Change } from "../../api/admin";
+import { Confirm } from "../../design/Confirm";
 import { Button, Code } from "../../design/Controls";
-import { Confirm, Dialog } from "../../design/Dialog";
+import { Dialog } from "../../design/Dialog";
 import { Empty, Panel } from "../../design/Panel";
 import { Tag } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
@@ -97,14 +98,14 @@ export function PersonPanel(props: { person: Person; clusterId: string; hasAutho
         </ul>
       )}
       {dialog === "acl" && <AddAcl clusterId={clusterId} user={person.name} onClose={() => setDialog(null)} onDone={onChanged} />}
-      {dialog === "password" && <PasswordDialog clusterId={clusterId} user={person.name} onClose={() => setDialog(null)} onDone={onChanged} />}
+      {dialog === "password" && <PasswordDialog clusterId={clusterId} user={person.name} hasPassword={person.hasPassword} onClose={() => setDialog(null)} onDone={onChanged} />}
       {asked !== null && (
         <Confirm
           title={asked.title}
-          open
           onClose={() => setAsked(null)}
           action={asked.action}
           change={asked.change}
+          mismatch={(plan) => (plan.targets.length > 0 ? null : "It has already been removed. Reload the page.")}
           onDone={(answer) => {
             const key = answer as ApiKey | undefined;
             if (key?.key != null) setMade(key);

@@ -1,7 +1,6 @@
 import { type FormEvent, useEffect, useState } from "react";
-import { type Verdict, verdictOn } from "../../api/access";
-import { Refused } from "../../api/http";
-import type { Problem } from "../../api/types";
+import { verdictOn } from "../../api/access";
+import { useAction } from "../../api/useAction";
 import { Button, Field } from "../../design/Controls";
 import { Panel, ProblemNote } from "../../design/Panel";
 import { Shape } from "../../design/Status";
@@ -12,23 +11,16 @@ import styles from "./Security.module.css";
 export function Question({ user: chosen }: { user: string }) {
   const [user, setUser] = useState(chosen);
   const [wanted, setWanted] = useState<Wanted>({ operation: "READ", type: "TOPIC", name: "" });
-  const [verdict, setVerdict] = useState<Verdict | null>(null);
-  const [problem, setProblem] = useState<Problem | null>(null);
+  const { run, result, problem } = useAction(() => verdictOn(user, wanted.operation, wanted.type, wanted.name));
+  const verdict = result ?? null;
   useEffect(() => setUser(chosen), [chosen]);
-  const ask = async (event: FormEvent) => {
+  const submit = (event: FormEvent) => {
     event.preventDefault();
-    setVerdict(null);
-    setProblem(null);
-    try {
-      setVerdict(await verdictOn(user, wanted.operation, wanted.type, wanted.name));
-    } catch (failure) {
-      if (failure instanceof Refused) setProblem(failure.problem);
-      else throw failure;
-    }
+    run();
   };
   return (
     <Panel title="Check a permission">
-      <form className={styles.question} onSubmit={(event) => void ask(event)}>
+      <form className={styles.question} onSubmit={submit}>
         <Field label="User">
           <input value={user} onChange={(event) => setUser(event.target.value.trim())} required spellCheck={false} autoComplete="off" />
         </Field>

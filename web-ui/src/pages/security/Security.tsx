@@ -2,10 +2,10 @@ import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { useState } from "react";
 import { aclsOf, keysOf, usersOf } from "../../api/access";
-import { Refused } from "../../api/http";
 import { useClusterId } from "../../api/useClusterId";
 import { Button } from "../../design/Controls";
-import { Empty, Loading, PageHead, Panel, ProblemNote } from "../../design/Panel";
+import { Empty, PageHead, Panel } from "../../design/Panel";
+import { Failure, failureOf, Pending } from "../../design/Pending";
 import { Tag } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { plural } from "../../format/numbers";
@@ -39,10 +39,9 @@ export function Security() {
   const users = useQuery({ queryKey: ["access", "users"], queryFn: () => usersOf(clusterId!), enabled });
   const acls = useQuery({ queryKey: ["access", "acls"], queryFn: () => aclsOf(clusterId!), enabled });
   const keys = useQuery({ queryKey: ["access", "keys"], queryFn: () => keysOf(clusterId!), enabled });
-  const isOpen = acls.error instanceof Refused && acls.error.problem.error_code === NO_AUTHORIZER;
+  const isOpen = failureOf(acls)?.error_code === NO_AUTHORIZER;
 
-  if (users.error instanceof Refused) return <ProblemNote problem={users.error.problem} />;
-  if (users.data === undefined || clusterId === undefined) return <Loading rows={8} />;
+  if (users.data === undefined || failureOf(users) !== null || clusterId === undefined || acls.isPending || keys.isPending) return <Pending of={users} rows={8} />;
   const people = byUser(users.data, acls.data ?? [], keys.data ?? []);
   const chosen = people.find((person) => person.name === user);
   const mayChange = mayOnCluster(session, "ALTER");
@@ -70,10 +69,12 @@ export function Security() {
             </Empty>
           </Panel>
         )}
+        {!isOpen && <Failure of={acls} title="The ACLs could not be loaded" />}
+        <Failure of={keys} title="The API keys could not be loaded" />
         <Panel title="Users" flush>
           <Table
             label="Users"
-            columns={COLUMNS}
+            columns={COLUMNS.filter(({ key }) => !((key === "acls" && acls.isError && !isOpen) || (key === "keys" && keys.isError)))}
             count={people.length}
             rowAt={(index) => people[index]}
             keyAt={(index) => people[index]?.name ?? index}
@@ -82,7 +83,7 @@ export function Security() {
             empty={<Empty title="No users yet" />}
           />
         </Panel>
-        {chosen !== undefined && <PersonPanel person={chosen} clusterId={clusterId} hasAuthorizer={!isOpen} mayChange={mayChange} onChanged={refresh} />}
+        {chosen !== undefined && <PersonPanel key={chosen.name} person={chosen} clusterId={clusterId} hasAuthorizer={!isOpen} mayChange={mayChange} onChanged={refresh} />}
         <Question user={user ?? ""} />
       </div>
       {isAdding && <PasswordDialog clusterId={clusterId} onClose={() => setAdding(false)} onDone={refresh} />}

@@ -2,12 +2,12 @@ import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { useState } from "react";
 import { brokerSettings, changeBrokerSetting } from "../../api/brokerSettings";
-import { Refused } from "../../api/http";
 import type { Nodes } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
 import { Button, Search, Segmented, Select } from "../../design/Controls";
 import { Dialog } from "../../design/Dialog";
-import { Empty, Loading, PageHead, Panel, ProblemNote } from "../../design/Panel";
+import { Empty, PageHead, Panel } from "../../design/Panel";
+import { failureOf, Pending } from "../../design/Pending";
 import { Tag } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { plural } from "../../format/numbers";
@@ -15,7 +15,7 @@ import { useLive } from "../../live/useLive";
 import { inWords } from "../topic/settingWords";
 import { EditSetting } from "./EditSetting";
 import styles from "./Settings.module.css";
-import { commonValue, defaultOf, differingValues, isSetHere, isShown, settingRows, type SettingRow, type Shown, SHOWN, valueOfAll, valueWithout, withOwnValue } from "./settingRows";
+import { commonValue, defaultOf, differingValues, isShown, overrideOf, type SettingRow, settingRows, SHOWN, type Shown, valueOfAll, valueWithout, withOwnValue } from "./settingRows";
 import { SOURCES } from "./sources";
 
 const route = getRouteApi("/settings");
@@ -47,10 +47,8 @@ export function BrokerSettings() {
       >
         {settings.data !== undefined && plural(rows.length, "setting")}
       </PageHead>
-      {settings.error instanceof Refused ? (
-        <ProblemNote problem={settings.error.problem} />
-      ) : settings.data === undefined ? (
-        <Loading rows={12} />
+      {settings.data === undefined || failureOf(settings) !== null ? (
+        <Pending of={settings} rows={12} />
       ) : (
         <Panel flush>
           <Table
@@ -150,7 +148,7 @@ function EditBrokerSetting(props: { row: SettingRow; broker: string | undefined;
       name={row.name}
       owner={broker === undefined ? "all brokers" : `broker ${broker}`}
       value={now}
-      isOwn={isSetHere(row.about, broker)}
+      override={overrideOf(row.about, broker)}
       fallback={valueWithout(row.about, broker)}
       inWords={wordsOf(row)}
       changeTo={(value) => (clusterId === undefined ? null : changeBrokerSetting(clusterId, broker, row.name, value))}

@@ -1,7 +1,9 @@
 import { type ReactNode, useState } from "react";
 import type { Change } from "../../api/admin";
+import { Confirm } from "../../design/Confirm";
 import { Field } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
+import { Notice } from "../../design/Panel";
+import { mayDeleteRecords } from "../topic/settingWords";
 import styles from "./Settings.module.css";
 
 interface EditSettingProps {
@@ -9,8 +11,8 @@ interface EditSettingProps {
   /** What it is a setting of. */
   owner: string;
   value: string;
-  /** Whether the value was set there, so that it can be reset. */
-  isOwn: boolean;
+  /** The value that was set there and can be reset; null without one. */
+  override: string | null;
   /** What holds after a reset. */
   fallback: string | null;
   /** A value in words where a number alone says little. */
@@ -24,13 +26,23 @@ interface EditSettingProps {
 
 /** Sets one setting or takes it back, with both values in sight. */
 export function EditSetting(props: EditSettingProps) {
-  const { name, owner, value, isOwn, fallback, inWords, changeTo, onClose, onDone, children } = props;
+  const { name, owner, value, override, fallback, inWords, changeTo, onClose, onDone, children } = props;
+  const isOwn = override !== null;
   const [text, setText] = useState(value);
   const [isReset, setReset] = useState(false);
   const after = isReset ? fallback : text.trim();
   const isChange = isReset ? isOwn : text.trim() !== "" && text.trim() !== value;
+  const deletes = isChange && mayDeleteRecords(name, value, after ?? "");
   return (
-    <Confirm title={`${name} of ${owner}`} open onClose={onClose} action={isReset ? "Reset" : "Set"} change={isChange ? changeTo(isReset ? null : text.trim()) : null} onDone={onDone}>
+    <Confirm
+      title={`${name} of ${owner}`}
+      onClose={onClose}
+      action={isReset ? "Reset" : "Set"}
+      isDanger={deletes}
+      change={isChange ? changeTo(isReset ? null : text.trim()) : null}
+      mismatch={({ targets: [now] }) => (now === undefined || (now.before ?? null) === override ? null : `${name} was changed to ${String(now.before ?? "its default")} after this page was loaded. Reload the page.`)}
+      onDone={onDone}
+    >
       {children}
       <Field label="Value" hint={isReset ? undefined : inWords(text)}>
         <input className="mono" value={isReset ? (after ?? "") : text} disabled={isReset} onChange={(event) => setText(event.target.value)} spellCheck={false} />
@@ -45,6 +57,7 @@ export function EditSetting(props: EditSettingProps) {
           <span className="mono">{value}</span> {inWords(value)} → <b className="mono">{after}</b> {inWords(after ?? "")}
         </p>
       )}
+    {deletes && <Notice>This change can delete existing records. They cannot be recovered.</Notice>}
     </Confirm>
   );
 }

@@ -54,8 +54,8 @@ export function valueOfAll(row: SettingRow): string {
 
 const RUN_TIME = ["DYNAMIC_BROKER_CONFIG", "DYNAMIC_DEFAULT_BROKER_CONFIG"];
 
-/** Whether the value was set for this broker, or for all brokers when none is chosen. */
-export const isSetHere = (setting: BrokerSetting, broker: string | undefined): boolean => setting.synonyms.some((each) => each.source === RUN_TIME[broker === undefined ? 1 : 0]);
+/** The value that was set for this broker, or for all brokers when none is chosen; null without one. */
+export const overrideOf = (setting: BrokerSetting, broker: string | undefined): string | null => setting.synonyms.find((each) => each.source === RUN_TIME[broker === undefined ? 1 : 0])?.value ?? null;
 
 /** The value that holds without what is set for this broker, or for all. */
 export function valueWithout(setting: BrokerSetting, broker: string | undefined): string | null {

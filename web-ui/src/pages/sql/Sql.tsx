@@ -1,7 +1,7 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { useEffect, useRef, useState } from "react";
-import { Refused } from "../../api/http";
+import { problemFrom } from "../../api/http";
 import { askSql } from "../../api/sql";
 import { MODIFIER } from "../../app/nav";
 import { Button, Field, Select } from "../../design/Controls";
@@ -33,7 +33,7 @@ export function Sql() {
     gcTime: 0,
     retry: false,
   });
-  const fault = answer.error === null ? null : answer.error instanceof Refused ? answer.error.problem.detail : String(answer.error);
+  const fault = answer.error === null ? null : problemFrom(answer.error).detail;
 
   useEffect(() => setText(sql ?? ""), [sql]);
   useEffect(() => {

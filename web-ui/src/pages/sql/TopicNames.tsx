@@ -2,22 +2,23 @@ import { useState } from "react";
 import type { Paged, Topic } from "../../api/types";
 import { Search } from "../../design/Controls";
 import { Panel } from "../../design/Panel";
+import { Pending } from "../../design/Pending";
 import { plural } from "../../format/numbers";
-import { useLive } from "../../live/useLive";
+import { type Live, useLive } from "../../live/useLive";
 import styles from "./Sql.module.css";
 
 const TOPICS_MAX = 100;
 
 /** The first topics by name that match. */
-export function useTopicNames(q: string): { names: string[]; total: number } {
+export function useTopicNames(q: string): { names: string[]; total: number; topics: Live<unknown> } {
   const topics = useLive<Paged<Topic>>("topics", { q, sort: "name", order: "asc", offset: 0, limit: TOPICS_MAX });
-  return { names: (topics.data?.items ?? []).map(({ name }) => name), total: topics.data?.total ?? 0 };
+  return { names: (topics.data?.items ?? []).map(({ name }) => name), total: topics.data?.total ?? 0, topics };
 }
 
 /** Topics whose names go into the statement with a click. */
 export function TopicNames({ onTopic }: { onTopic: (name: string) => void }) {
   const [q, setQ] = useState("");
-  const { names, total } = useTopicNames(q);
+  const { names, total, topics } = useTopicNames(q);
   return (
     <Panel title="Topics">
       <div className={styles.topics}>
@@ -32,7 +33,7 @@ export function TopicNames({ onTopic }: { onTopic: (name: string) => void }) {
           ))}
         </ul>
         {total > names.length && names.length > 0 && <p className="soft">The first {names.length} of {plural(total, "topic")}</p>}
-        {total === 0 && <p className="soft">No topics</p>}
+        {topics.data === undefined ? <Pending of={topics} rows={3} /> : total === 0 && <p className="soft">No topics</p>}
       </div>
     </Panel>
   );

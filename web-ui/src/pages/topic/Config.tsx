@@ -1,10 +1,10 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { changeSetting, type Setting, settingsOf } from "../../api/admin";
-import { Refused } from "../../api/http";
 import { useClusterId } from "../../api/useClusterId";
 import { Button, Search } from "../../design/Controls";
-import { Empty, Loading, Panel, ProblemNote } from "../../design/Panel";
+import { Empty, Panel } from "../../design/Panel";
+import { failureOf, Pending } from "../../design/Pending";
 import { Tag } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { EditSetting } from "../settings/EditSetting";
@@ -27,8 +27,7 @@ export function Config() {
   const [q, setQ] = useState("");
   const [edited, setEdited] = useState<Setting | null>(null);
 
-  if (settings.error instanceof Refused) return <ProblemNote problem={settings.error.problem} />;
-  if (settings.data === undefined) return <Loading rows={10} />;
+  if (settings.data === undefined || failureOf(settings) !== null) return <Pending of={settings} rows={10} />;
   const found = settings.data
     .filter((setting) => setting.name.includes(q.trim().toLowerCase()))
     .toSorted((left, right) => Number(isOwn(right)) - Number(isOwn(left)) || left.name.localeCompare(right.name));
@@ -48,7 +47,7 @@ export function Config() {
           name={edited.name}
           owner={topic.name}
           value={edited.value}
-          isOwn={isOwn(edited)}
+          override={isOwn(edited) ? edited.value : null}
           fallback={defaultOf(edited)}
           inWords={(value) => inWords(edited.name, value)}
           changeTo={(value) => (clusterId === undefined ? null : changeSetting(clusterId, topic.name, edited.name, value))}

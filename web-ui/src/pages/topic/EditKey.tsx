@@ -1,10 +1,10 @@
 import { useState } from "react";
-import { headersOf, type StoredRecord } from "../../api/records";
+import { headersOf, type StoredRecord, viewOf } from "../../api/records";
 import { deleteKey, type TableTopic, writeKey } from "../../api/table";
 import { preview } from "../../decode/layout";
 import { bytesOf, PLAIN, read } from "../../decode/reading";
+import { Confirm } from "../../design/Confirm";
 import { Field } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
 import { plural } from "../../format/numbers";
 import { addressOf, addressOfNew, editable, type NewKeyFormat } from "./tableKeys";
 
@@ -25,7 +25,7 @@ export function EditKey({ topic, record, onClose, onDone }: EditKeyProps) {
   const [value, setValue] = useState(before ?? "");
   const [isDeleted, setDeleted] = useState(false);
   const [format, setFormat] = useState<NewKeyFormat>("string");
-  const key = record === null ? addressOfNew(name, format) : addressOf(bytesOf(record.storedKey ?? record.key) ?? new Uint8Array());
+  const key = record === null ? addressOfNew(name, format) : addressOf(bytesOf(record.key) ?? new Uint8Array());
   const headers = record === null ? 0 : headersOf(record).length;
   const isChange = isDeleted || (before !== null && (record === null || value !== before));
   const change = () => {
@@ -34,8 +34,7 @@ export function EditKey({ topic, record, onClose, onDone }: EditKeyProps) {
   };
   return (
     <Confirm
-      title={record === null ? `Add a key to ${topic.name}` : `Key ${preview(read(record.key, PLAIN.auto))}`}
-      open
+      title={record === null ? `Add a key to ${topic.name}` : `Key ${preview(read(viewOf(record, "key"), PLAIN.auto))}`}
       onClose={onClose}
       action={isDeleted ? "Delete" : "Write"}
       isDanger={isDeleted}
@@ -60,10 +59,11 @@ export function EditKey({ topic, record, onClose, onDone }: EditKeyProps) {
       {before === null ? (
         <p>The value is binary and cannot be edited here. You can delete the key.</p>
       ) : (
-        <Field label="Value">
+        <Field label="Value" hint={record?.decodedValue == null ? undefined : `Encoded with the record's schema, ID ${record.decodedValue.schemaId}`}>
           <textarea className="mono" rows={VALUE_ROWS} value={value} disabled={isDeleted} onChange={(event) => setValue(event.target.value)} spellCheck={false} />
         </Field>
       )}
+      {record !== null && key === null && <p>An empty key cannot be changed here. Open the record, and use Produce again.</p>}
       {headers > 0 && !isDeleted && <p className="soft">The new record will not include this record's {plural(headers, "header")}.</p>}
       {record !== null && (
         <label>

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "react";
-import { Refused } from "../../api/http";
+import { problemFrom } from "../../api/http";
 import { type ReadQuery, readRecords, type StoredRecord } from "../../api/records";
 import type { RecordReader } from "../../decode/useReader";
 import { Bar } from "../../design/Bar";
@@ -60,7 +60,7 @@ export function ExportRecords({ topic, reader, shown, query = { from: "earliest"
         }
       }
     } catch (failure) {
-      if (!stop.signal.aborted) end = `. The export then failed: ${failure instanceof Refused ? failure.problem.detail : String(failure)}`;
+      if (!stop.signal.aborted) end = `. The export then failed: ${problemFrom(failure).detail}`;
     }
     running.current = null;
     setProgress(null);
@@ -83,7 +83,7 @@ export function ExportRecords({ topic, reader, shown, query = { from: "earliest"
     <span className={styles.export}>
       {note !== null && <span role="status">{note}</span>}
       {(["jsonl", "csv"] as const).map((format) => (
-        <Button key={format} look="quiet" title={`${format === "jsonl" ? "JSON lines" : "comma-separated values"}, at most ${grouped(EXPORT_RECORDS_MAX)} records`} disabled={shown?.length === 0} onClick={() => void run(format)}>
+        <Button key={format} look="quiet" title={`${format === "jsonl" ? "JSON lines with the stored bytes" : "CSV with the values as displayed"}, at most ${grouped(EXPORT_RECORDS_MAX)} records`} disabled={shown?.length === 0} onClick={() => void run(format)}>
           {format === "jsonl" ? "Save JSON" : "Save CSV"}
         </Button>
       ))}

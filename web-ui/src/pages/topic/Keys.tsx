@@ -2,15 +2,16 @@ import { useQuery } from "@tanstack/react-query";
 import { getRouteApi, Link } from "@tanstack/react-router";
 import { readAsCurl } from "../../api/admin";
 import { gatewayAddress } from "../../api/gateway";
-import { Refused } from "../../api/http";
 import { type KeySample, type KeyShare, keysPath, readKeys } from "../../api/keys";
 import { Bar } from "../../design/Bar";
 import { Button, Copy, Select } from "../../design/Controls";
-import { Empty, Fact, Facts, Loading, Panel, ProblemNote } from "../../design/Panel";
+import { Empty, Fact, Facts, Loading, Panel } from "../../design/Panel";
+import { Failure, failureOf } from "../../design/Pending";
 import { Shape } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { bytes, grouped, percent, plural } from "../../format/numbers";
 import { dateTime, duration } from "../../format/times";
+import { HeldBack } from "./HeldBack";
 import { findings, keyText, recordsOf, sampleWords, type SpreadRow, spreadRows } from "./keySpread";
 import styles from "./Topic.module.css";
 import { useTopic } from "./TopicPage";
@@ -33,10 +34,11 @@ export function Keys() {
     gcTime: 0,
     retry: false,
   });
-  if (sample.error instanceof Refused) return <ProblemNote problem={sample.error.problem} />;
+  if (failureOf(sample) !== null) return <Failure of={sample} />;
   const sizes = SAMPLES.includes(records) ? SAMPLES : [...SAMPLES, records];
   return (
     <div className={styles.stack}>
+      <HeldBack topic={topic.name} />
       <Panel
         title="Sample"
         note={sample.data === undefined ? "reading …" : sampleWords(sample.data)}
@@ -66,7 +68,7 @@ export function Keys() {
 }
 
 function Summary({ sample }: { sample: KeySample }) {
-  if (sample.records === 0) return <Empty title="No records">The topic is empty.</Empty>;
+  if (sample.records === 0) return <Empty title="No records">{Object.values(sample.partitionsById).find(({ problem }) => problem != null)?.problem ?? "The topic has no committed records."}</Empty>;
   return (
     <div className={styles.stack}>
       <Facts>

@@ -3,8 +3,8 @@ import { getRouteApi, Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { readAsCurl } from "../../api/admin";
 import { gatewayAddress } from "../../api/gateway";
-import { Refused } from "../../api/http";
-import { identity, type StoredRecord } from "../../api/records";
+import { problemFrom } from "../../api/http";
+import { identity, type StoredRecord, viewOf } from "../../api/records";
 import { readTable, tablePath } from "../../api/table";
 import { preview } from "../../decode/layout";
 import { PLAIN, read, readForCell } from "../../decode/reading";
@@ -12,8 +12,9 @@ import { Button, Copy, Search } from "../../design/Controls";
 import { Empty, Loading, Panel, ProblemNote } from "../../design/Panel";
 import { type Column, Table } from "../../design/Table";
 import { plural } from "../../format/numbers";
-import { dateTime } from "../../format/times";
+import { recordTime } from "../../format/times";
 import { EditKey } from "./EditKey";
+import { HeldBack } from "./HeldBack";
 import { lastOfEach } from "./tableKeys";
 import { useTopic } from "./TopicPage";
 
@@ -53,7 +54,8 @@ export function LatestRecords() {
       }
       flush
     >
-      {pages.error instanceof Refused && <ProblemNote problem={pages.error.problem} />}
+      <HeldBack topic={topic.name} />
+      {pages.error !== null && <ProblemNote problem={problemFrom(pages.error)} />}
       {pages.data === undefined && !pages.isError && <Loading rows={10} />}
       {pages.data !== undefined && (
         <Table
@@ -77,9 +79,9 @@ export function LatestRecords() {
 }
 
 const SHOWN: Column<StoredRecord>[] = [
-  { key: "key", title: "Key", width: "minmax(120px, 0.5fr)", cell: (record) => <span className="mono">{preview(readForCell(record.key, () => read(record.key, PLAIN.auto)))}</span> },
-  { key: "value", title: "Value", width: "minmax(200px, 1.5fr)", cell: (record) => <span className="mono">{preview(readForCell(record.value, () => read(record.value, PLAIN.auto)))}</span> },
-  { key: "time", title: "Written", width: "172px", cell: ({ timestamp }) => <time>{dateTime(Date.parse(timestamp))}</time> },
+  { key: "key", title: "Key", width: "minmax(120px, 0.5fr)", cell: (record) => <span className="mono">{preview(readForCell(viewOf(record, "key"), () => read(viewOf(record, "key"), PLAIN.auto)))}</span> },
+  { key: "value", title: "Value", width: "minmax(200px, 1.5fr)", cell: (record) => <span className="mono">{preview(readForCell(viewOf(record, "value"), () => read(viewOf(record, "value"), PLAIN.auto)))}</span> },
+  { key: "time", title: "Written", width: "172px", cell: ({ timestamp }) => <time>{recordTime(timestamp)}</time> },
   {
     key: "place",
     title: "Record",
@@ -101,7 +103,7 @@ function changing(onEdit: (record: StoredRecord) => void): Column<StoredRecord> 
     width: "76px",
     numeric: true,
     cell: (record) => (
-      <Button look="quiet" onClick={() => onEdit(record)} aria-label={`Change ${preview(read(record.key, PLAIN.auto))}`}>
+      <Button look="quiet" onClick={() => onEdit(record)} aria-label={`Change ${preview(read(viewOf(record, "key"), PLAIN.auto))}`}>
         Change
       </Button>
     ),

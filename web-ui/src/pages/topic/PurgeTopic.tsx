@@ -1,15 +1,12 @@
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { dryRun } from "../../api/admin";
-import { Refused } from "../../api/http";
-import { type DeletedRecords, deleteRecords, exactly, type RecordDeletion } from "../../api/recordDeletion";
+import { type DeletedRecords, deleteRecords, type RecordDeletion } from "../../api/recordDeletion";
 import type { TopicDetail } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
+import { Confirm } from "../../design/Confirm";
 import { Field, Select } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
-import { Loading, ProblemNote } from "../../design/Panel";
 import { type Column, Table } from "../../design/Table";
-import { grouped, plural } from "../../format/numbers";
+import { grouped, plural, readInteger } from "../../format/numbers";
+import { taffrail } from "../../format/shell";
 import styles from "./Topic.module.css";
 import { readTime, TIME_EXAMPLES } from "./typedTime";
 
@@ -24,7 +21,7 @@ const UNTIL: { value: Until; name: string }[] = [
 /** The public API's word for the first record that stays; null while it is not whole. */
 export function firstKept(until: Until, detail: string, nowMs: number): string | null {
   if (until === "all") return "latest";
-  if (until === "offset") return /^\d{1,18}$/.test(detail.trim()) ? detail.trim() : null;
+  if (until === "offset") return readInteger(detail);
   return readTime(detail, nowMs);
 }
 
@@ -42,59 +39,55 @@ export function PurgeTopic({ topic, onClose }: { topic: TopicDetail; onClose: ()
   const [partition, setPartition] = useState("");
   const [openedMs] = useState(() => Date.now());
   const before = firstKept(until, detail, openedMs);
-  const asked = clusterId === undefined || before === null ? null : deleteRecords(clusterId, topic.name, before, partition === "" ? null : Number(partition));
-  const plan = useQuery({
-    queryKey: ["purge", clusterId, topic.name, before, partition],
-    queryFn: () => dryRun<RecordDeletion>(asked!),
-    enabled: asked !== null,
-    retry: false,
-    gcTime: 0,
-  });
-  const problem = plan.error instanceof Refused ? plan.error.problem : null;
-  const counted = asked === null ? undefined : plan.data;
-  const isAny = counted !== undefined && counted.records_count > 0;
-  const shortened = counted?.data.filter((log) => log.records_count > 0) ?? [];
-  const exact = isAny ? exactly(topic.name, counted) : "";
   const partitions = [{ value: "", name: "all partitions" }, ...Object.keys(topic.partitionsById).map((id) => ({ value: id, name: `partition ${id}` }))];
-
+  const example = until === "time" ? `For example ${TIME_EXAMPLES}` : "The offset of the first record to keep";
   return (
-    <Confirm
+    <Confirm<RecordDeletion>
       title={`Delete records of ${topic.name}`}
-      open
       onClose={onClose}
       isDanger
-      action={isAny ? `Delete ${plural(counted.records_count, "record")}` : "Delete records"}
-      change={isAny && clusterId !== undefined ? deleteRecords(clusterId, topic.name, exact) : null}
-      command={`./taffrail topic purge ${topic.name} --before ${exact}`}
+      action={(plan) => (plan === undefined || plan.records_count === 0 ? "Delete records" : `Delete ${plural(plan.records_count, "record")}`)}
+      change={clusterId === undefined || before === null ? null : deleteRecords(clusterId, topic.name, before, partition === "" ? null : Number(partition))}
+      apply={({ position, records_count: count }) => (position === null || count === 0 ? null : deleteRecords(clusterId!, topic.name, position))}
+      command={(plan) => taffrail("topic purge", [topic.name], { "--before": plan?.position ?? null })}
     >
-      <div className={styles.fields}>
-        <Field label="Delete">
-          <Select label="Delete" value={until} options={UNTIL} onChange={setUntil} />
-        </Field>
-        {until !== "all" && (
-          <Field label={until === "time" ? "Time" : "Offset"} hint={until === "time" ? `For example ${TIME_EXAMPLES}` : "The offset of the first record to keep"}>
-            <input value={detail} onChange={(event) => setDetail(event.target.value)} spellCheck={false} autoComplete="off" />
-          </Field>
-        )}
-        {topic.partitions > 1 && (
-          <Field label="Partition">
-            <Select label="Partition" value={partition} options={partitions} onChange={setPartition} />
-          </Field>
-        )}
-      </div>
-      {problem !== null && <ProblemNote problem={problem} />}
-      {asked !== null && counted === undefined && problem === null && <Loading rows={3} />}
-      {counted !== undefined && !isAny && <p role="status">No records to delete.</p>}
-      {isAny && (
+      {(plan) => (
         <>
-          <p role="status">
-            This deletes {topic.cleanupPolicy.includes("compact") && "up to "}<b>{plural(counted.records_count, "record")}</b> on all replicas. This cannot be undone. The topic and its settings are kept. Consumers that have not read these records will miss them.
-          </p>
-          <div className={styles.plan}>
-            <Table label="Records to delete" columns={COLUMNS} count={shortened.length} rowAt={(index) => shortened[index]} rowHeight={30} />
+          <div className={styles.fields}>
+            <Field label="Delete">
+              <Select label="Delete" value={until} options={UNTIL} onChange={setUntil} />
+            </Field>
+            {until !== "all" && (
+              <Field label={until === "time" ? "Time" : "Offset"} hint={before === null && detail.trim() !== "" ? `Invalid ${until}. ${example}` : example}>
+                <input value={detail} aria-invalid={before === null} onChange={(event) => setDetail(event.target.value)} spellCheck={false} autoComplete="off" />
+              </Field>
+            )}
+            {topic.partitions > 1 && (
+              <Field label="Partition">
+                <Select label="Partition" value={partition} options={partitions} onChange={setPartition} />
+              </Field>
+            )}
           </div>
+          {plan !== undefined && <Preview plan={plan} isCompacted={topic.cleanupPolicy.includes("compact")} />}
         </>
       )}
     </Confirm>
+  );
+}
+
+function Preview({ plan, isCompacted }: { plan: RecordDeletion; isCompacted: boolean }) {
+  if (plan.records_count === 0) return <p role="status">No records to delete.</p>;
+  const shortened = plan.data.filter((log) => log.records_count > 0);
+  return (
+    <>
+      <p role="status">
+        This deletes {isCompacted && "up to "}
+        <b>{plural(plan.records_count, "record")}</b> on all replicas. The count includes any transaction markers. This cannot be undone. The topic and its settings are kept. Consumers that have not read
+        these records will miss them.
+      </p>
+      <div className={styles.plan}>
+        <Table label="Records to delete" columns={COLUMNS} count={shortened.length} rowAt={(index) => shortened[index]} rowHeight={30} />
+      </div>
+    </>
   );
 }

@@ -1,6 +1,7 @@
 import { getRouteApi } from "@tanstack/react-router";
 import { useState } from "react";
 import { Segmented, Select } from "../../design/Controls";
+import { readInteger } from "../../format/numbers";
 import { FormatChoice } from "./FormatChoice";
 import styles from "./Records.module.css";
 import { SearchBox } from "./SearchBox";
@@ -25,12 +26,20 @@ export function RecordFilters({ topic, partitions }: { topic: string; partitions
   const only = search.partition === "*" ? undefined : search.partition;
   const at = parseFrom(search.from, only, isSearch);
   const [draft, setDraft] = useState<StartAt | null>(null);
+  const [rejected, setRejected] = useState<string | null>(null);
   const shown = draft ?? at;
   const go = (change: Partial<typeof search> | { [Name in keyof typeof search]?: undefined }) => void navigate({ search: (old) => ({ ...old, ...change }) as typeof old, replace: true });
   const begin = (next: StartAt) => {
+    setRejected(null);
     const isWaiting = next.start === "offset" && next.detail === "";
     setDraft(isWaiting ? next : null);
     if (!isWaiting) go({ from: writeFrom(topic, next, isSearch), partition: next.partition });
+  };
+  const enter = (typed: string) => {
+    const digits = typed.trim() === "" ? "" : readInteger(typed);
+    const isValid = digits !== null && (shown.start === "offset" || !/^0+$/.test(digits));
+    setRejected(isValid ? null : typed);
+    if (isValid && digits !== shown.detail) begin({ ...shown, detail: digits });
   };
   const choose = (start: Start) => begin({ ...shown, start, detail: start === "latest" ? String(LATEST_DEFAULT) : start === "time" ? DEFAULT_TIME : "" });
 
@@ -51,9 +60,15 @@ export function RecordFilters({ topic, partitions }: { topic: string; partitions
                   defaultValue={shown.detail}
                   aria-label={shown.start === "latest" ? "number of records" : "offset"}
                   placeholder={shown.start === "latest" ? "records" : "offset"}
-                  onKeyDown={(event) => event.key === "Enter" && begin({ ...shown, detail: event.currentTarget.value.trim() })}
-                  onBlur={(event) => event.currentTarget.value.trim() !== shown.detail && begin({ ...shown, detail: event.currentTarget.value.trim() })}
+                  aria-invalid={rejected !== null}
+                  onKeyDown={(event) => event.key === "Enter" && enter(event.currentTarget.value)}
+                  onBlur={(event) => enter(event.currentTarget.value)}
                 />
+              )}
+              {rejected !== null && (
+                <small role="alert">
+                  “{rejected}” is not a valid {shown.start === "offset" ? "offset" : "number of records"}.
+                </small>
               )}
               {shown.start === "time" && <TimeField label="from" value={shown.detail} onChange={(detail) => begin({ ...shown, detail: detail ?? DEFAULT_TIME })} />}
             </span>

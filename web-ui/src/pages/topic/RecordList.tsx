@@ -1,11 +1,11 @@
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
-import { Refused } from "../../api/http";
 import { readRecords } from "../../api/records";
 import type { Partition } from "../../api/types";
 import { Button } from "../../design/Controls";
-import { Empty, Loading, Panel, ProblemNote } from "../../design/Panel";
-import { plural } from "../../format/numbers";
+import { Empty, Loading, Notice, Panel } from "../../design/Panel";
+import { Failure, failureOf } from "../../design/Pending";
+import { grouped, plural } from "../../format/numbers";
 import { ExportRecords } from "./ExportRecords";
 import type { ListProps } from "./listProps";
 import { readNewest } from "./newest";
@@ -53,7 +53,7 @@ export function RecordList({ list }: { list: ListProps }) {
     structuralSharing: false,
   });
 
-  if (page.error instanceof Refused) return <ProblemNote problem={page.error.problem} />;
+  if (failureOf(page) !== null) return <Failure of={page} />;
   if (page.data === undefined) {
     return (
       <Panel>
@@ -63,6 +63,7 @@ export function RecordList({ list }: { list: ListProps }) {
   }
   const { records, next, searched } = page.data;
   const hasEnded = searched === undefined ? leftOf(next, ends).partitions.length === 0 : searched.reason === "end";
+  const unknownEnds = (at.partition === undefined ? topic.partitions : 1) - ends.size;
   const mayHaveMore = latest === null && records.length > 0 && !hasEnded;
   const mayHaveOlder = latest !== null && records.length >= latest && latest < LATEST_RECORDS_MAX;
   return (
@@ -80,6 +81,8 @@ export function RecordList({ list }: { list: ListProps }) {
       }
       flush
     >
+      {unknownEnds > 0 && <Notice>The end offset is unknown for {plural(unknownEnds, "partition")}. The list and its export may be incomplete.</Notice>}
+      {latest === LATEST_RECORDS_MAX && records.length >= latest && <Notice>At most {grouped(LATEST_RECORDS_MAX)} of the latest records are listed. To see more, start from an offset or a time.</Notice>}
       <RecordTable {...list} records={records} empty={<Empty title="No records">{adviceFor(latest === null, at.partition, search.to)}</Empty>} />
     </Panel>
   );
@@ -88,5 +91,5 @@ export function RecordList({ list }: { list: ListProps }) {
 function adviceFor(hasStart: boolean, partition: number | undefined, to: string | undefined): string {
   if (to !== undefined) return `The range ends at ${shownTime(to)}. Choose an earlier start or a later end.`;
   if (hasStart) return partition === undefined ? "Choose an earlier start." : "Choose an earlier start, or select all partitions.";
-  return partition === undefined ? "The topic is empty. Use Produce to add a record." : "This partition is empty.";
+  return partition === undefined ? "The topic has no committed records. Records behind an open transaction are not listed." : "This partition has no committed records.";
 }

@@ -1,10 +1,10 @@
 import { type ReactNode, useMemo, useState } from "react";
-import { identity, type StoredRecord } from "../../api/records";
+import { identity, type StoredRecord, viewOf } from "../../api/records";
 import { preview } from "../../decode/layout";
 import { type Reading, readForCell } from "../../decode/reading";
 import type { RecordReader } from "../../decode/useReader";
 import { type Column, Table } from "../../design/Table";
-import { clock, clockMs, dateTime, day } from "../../format/times";
+import { clock, clockMs, dateTime, day, hasTime, recordTime } from "../../format/times";
 import { at } from "../../json/pointer";
 import { datum, inOneLine } from "../../json/source";
 import { FormatHint } from "./FormatHint";
@@ -22,13 +22,13 @@ interface RecordTableProps extends Omit<ListProps, "onColumns"> {
 
 export function RecordTable({ records, reader, fields, formats, selected, onSelect, onFormats, empty }: RecordTableProps) {
   const [today] = useState(() => day(Date.now()));
-  const hasDays = records.some(({ timestamp }) => day(Date.parse(timestamp)) !== today);
+  const hasDays = records.some(({ timestamp }) => hasTime(timestamp) && day(Date.parse(timestamp)) !== today);
   const named = fields.join();
   const isNarrow = useNarrow();
   const [keys, values] = useMemo(() => {
     const sampled = records.slice(0, SAMPLED_RECORDS);
     const isThere = ({ kind }: Reading) => kind !== "none";
-    return [sampled.map((record) => readForCell(record.key, () => reader.key(record))).filter(isThere), sampled.map((record) => readForCell(record.value, () => reader.value(record))).filter(isThere)];
+    return [sampled.map((record) => readForCell(viewOf(record, "key"), () => reader.key(record))).filter(isThere), sampled.map((record) => readForCell(viewOf(record, "value"), () => reader.value(record))).filter(isThere)];
   }, [records, reader]);
   const hasLongKeys = keys.some(({ kind }) => kind === "json");
   const columns = useMemo(() => {
@@ -67,7 +67,7 @@ interface Layout {
 }
 
 function columnsOf(reader: RecordReader, fields: string[], { hasDays, hasLongKeys, isNarrow }: Layout): Column<StoredRecord>[] {
-  const valueOf = (record: StoredRecord) => readForCell(record.value, () => reader.value(record));
+  const valueOf = (record: StoredRecord) => readForCell(viewOf(record, "value"), () => reader.value(record));
   const time = (ms: number) => {
     if (isNarrow) return hasDays ? `${day(ms).slice("2026-".length)} ${clock(ms)}` : clock(ms);
     return hasDays ? dateTime(ms) : clockMs(ms);
@@ -77,11 +77,11 @@ function columnsOf(reader: RecordReader, fields: string[], { hasDays, hasLongKey
       key: "time",
       title: "Time",
       width: isNarrow ? (hasDays ? "98px" : "60px") : hasDays ? "172px" : "96px",
-      cell: ({ timestamp }) => <time title={dateTime(Date.parse(timestamp))}>{time(Date.parse(timestamp))}</time>,
+      cell: ({ timestamp }) => <time title={recordTime(timestamp)}>{recordTime(timestamp, time)}</time>,
     },
     { key: "partition", title: "Partition", width: "62px", numeric: true, cell: (record) => <span className="soft">{record.partition}</span> },
     { key: "offset", title: "Offset", width: "92px", numeric: true, cell: (record) => <span className={styles.offset}>{record.offset}</span> },
-    { key: "key", title: "Key", width: isNarrow ? (hasLongKeys ? "220px" : "76px") : `minmax(96px, ${hasLongKeys ? 1 : 0.25}fr)`, cell: (record) => <Cell reading={readForCell(record.key, () => reader.key(record))} none="–" /> },
+    { key: "key", title: "Key", width: isNarrow ? (hasLongKeys ? "220px" : "76px") : `minmax(96px, ${hasLongKeys ? 1 : 0.25}fr)`, cell: (record) => <Cell reading={readForCell(viewOf(record, "key"), () => reader.key(record))} none="–" /> },
     ...fields.map((field): Column<StoredRecord> => ({ key: field, title: field.slice(1), hint: field, width: "minmax(110px, 0.3fr)", cell: (record) => <FieldCell reading={valueOf(record)} field={field} /> })),
     { key: "value", title: "Value", width: isNarrow ? "minmax(160px, 1fr)" : "minmax(200px, 1fr)", cell: (record) => <Cell reading={valueOf(record)} none="tombstone" /> },
   ];

@@ -1,6 +1,5 @@
 import { useQuery } from "@tanstack/react-query";
 import { useCallback, useMemo } from "react";
-import { Refused } from "../../api/http";
 import { headersOf, identity, readRecord, type StoredRecord } from "../../api/records";
 import type { Format } from "../../decode/formats";
 import { asStored, inFull, piecesOf } from "../../decode/layout";
@@ -8,9 +7,9 @@ import { PLAIN, read, type Reading, sizeOf } from "../../decode/reading";
 import { usePacked } from "../../decode/usePacked";
 import { type RecordReader, useReader } from "../../decode/useReader";
 import { Button } from "../../design/Controls";
-import { Loading, ProblemNote } from "../../design/Panel";
+import { Pending } from "../../design/Pending";
 import { bytes } from "../../format/numbers";
-import { dateTime } from "../../format/times";
+import { recordTime } from "../../format/times";
 import { FormatChoice } from "./FormatChoice";
 import { guessesOf } from "./guesses";
 import { LongText } from "./LongText";
@@ -48,8 +47,7 @@ export interface RecordViewProps {
 /** All of a record: its facts, its headers, its key and its value. */
 export function RecordView({ record, topic, formats, onFormats }: RecordViewProps) {
   const reader = useReader(topic, formats.keyAs, formats.as);
-  if (record.error instanceof Refused) return <ProblemNote problem={record.error.problem} />;
-  if (record.data === undefined || reader === null) return <Loading rows={8} />;
+  if (record.data === undefined || reader === null) return <Pending of={record} rows={8} />;
   return <Parts record={record.data} reader={reader} formats={formats} onFormats={onFormats} />;
 }
 
@@ -60,7 +58,7 @@ function Parts({ record, reader, formats, onFormats }: { record: StoredRecord; r
     <>
       <dl className={styles.about}>
         <dt>Time</dt>
-        <dd>{dateTime(Date.parse(record.timestamp))}</dd>
+        <dd>{recordTime(record.timestamp)}</dd>
       </dl>
       {headers.length > 0 && (
         <section aria-label="Headers">
@@ -77,8 +75,8 @@ function Parts({ record, reader, formats, onFormats }: { record: StoredRecord; r
           </dl>
         </section>
       )}
-      <Part of="Key" reading={key} size={sizeOf(record.storedKey ?? record.key)} schemaId={record.key_schema_id} format={formats.keyAs} onFormat={(keyAs) => onFormats({ keyAs })} />
-      <Part of="Value" reading={value} size={sizeOf(record.storedValue ?? record.value)} schemaId={record.value_schema_id} format={formats.as} onFormat={(as) => onFormats({ as })} />
+      <Part of="Key" reading={key} size={sizeOf(record.key)} schemaId={record.decodedKey?.schemaId} format={formats.keyAs} onFormat={(keyAs) => onFormats({ keyAs })} />
+      <Part of="Value" reading={value} size={sizeOf(record.value)} schemaId={record.decodedValue?.schemaId} format={formats.as} onFormat={(as) => onFormats({ as })} />
     </>
   );
 }

@@ -6,6 +6,7 @@ import { useReader } from "../../decode/useReader";
 import { Loading, Panel } from "../../design/Panel";
 import { inOneWord, pointersIn } from "../../json/pointer";
 import { ColumnsDialog, knownFields } from "./ColumnsDialog";
+import { HeldBack } from "./HeldBack";
 import type { ListProps } from "./listProps";
 import { RecordFilters } from "./RecordFilters";
 import { RecordList } from "./RecordList";
@@ -57,6 +58,7 @@ export function Records() {
   return (
     <div className={styles.stack} data-finds={search.filter !== undefined}>
       <RecordFilters topic={topic.name} partitions={topic.partitions} />
+      <HeldBack topic={topic.name} />
       {search.live !== true && <VolumeBars topic={topic.name} />}
       <div className={styles.split} data-open={place !== null}>
         {list === null ? (

@@ -1,11 +1,11 @@
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { useEffect, useRef, useState } from "react";
-import { Refused } from "../../api/http";
 import { readRecords } from "../../api/records";
 import { tail, type TailState } from "../../api/tail";
 import { Button } from "../../design/Controls";
-import { Empty, Panel, ProblemNote } from "../../design/Panel";
+import { Empty, Panel } from "../../design/Panel";
+import { Failure, failureOf } from "../../design/Pending";
 import { Status } from "../../design/Status";
 import { grouped, perSecond, plural } from "../../format/numbers";
 import type { ListProps } from "./listProps";
@@ -59,7 +59,7 @@ export function Tail({ list }: { list: ListProps }) {
     buffer.current.isPaused = shall;
     setPaused(shall);
   };
-  if (check.error instanceof Refused) return <ProblemNote problem={{ ...check.error.problem, title: "Invalid filter" }} />;
+  if (failureOf(check) !== null) return <Failure of={check} {...(failureOf(check)?.status === 400 ? { title: "Invalid filter" } : {})} />;
   return (
     <Panel
       title={<Status signal={state.state !== "live" ? "off" : isPaused ? "warn" : "ok"}>{isPaused ? "paused" : WORDS[state.state]}</Status>}

@@ -5,6 +5,7 @@ import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { compareLong, grouped } from "../../format/numbers";
 import { seconds } from "../../format/times";
+import { GroupsNotMeasured } from "../groups/GroupsNotMeasured";
 import { groupSignal, groupStateWords } from "../groups/groupState";
 import { useTopic } from "./TopicPage";
 
@@ -25,12 +26,13 @@ export function TopicGroups() {
     .toSorted((left, right) => compareLong(right.lagRecords, left.lagRecords));
   return (
     <Panel flush>
+      {topic.groupsComplete === false && <GroupsNotMeasured />}
       <Table
         label={`Groups that read ${topic.name}`}
         columns={COLUMNS}
         count={rows.length}
         rowAt={(index) => rows[index]}
-        empty={<Empty title="No consumer groups">Groups are listed here once they commit an offset for this topic.</Empty>}
+        empty={<Empty title={topic.groupsComplete === false ? "No consumer groups found" : "No consumer groups"}>Groups are listed here once they commit an offset for this topic.</Empty>}
       />
     </Panel>
   );

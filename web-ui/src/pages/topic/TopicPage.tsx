@@ -1,17 +1,21 @@
 import { getRouteApi, Link, Outlet } from "@tanstack/react-router";
 import { createContext, lazy, Suspense, useContext, useState } from "react";
 import { deleteTopic } from "../../api/admin";
+import { recreated } from "../../api/plan";
 import type { TopicDetail } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
 import { useNow } from "../../app/useNow";
+import { Confirm } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
-import { Fact, Facts, Loading, PageHead, ProblemNote } from "../../design/Panel";
+import { Fact, Facts, PageHead } from "../../design/Panel";
+import { Pending } from "../../design/Pending";
 import { Shape, Status, Tag } from "../../design/Status";
 import { bytes, bytesPerSecond, perSecond, plural } from "../../format/numbers";
+import { taffrail } from "../../format/shell";
 import { ago, seconds } from "../../format/times";
 import { useLive } from "../../live/useLive";
 import { useSession } from "../../session/session";
+import { GroupsNotMeasured } from "../groups/GroupsNotMeasured";
 import { topicSignal } from "../topics/topicSignal";
 import { AddPartitions } from "./AddPartitions";
 import { compactionOf, compactionWords, dirtyShare } from "./compaction";
@@ -46,13 +50,15 @@ export function useTopic(): TopicDetail {
 export function TopicPage() {
   const { topic: name } = route.useParams();
   const topic = useLive<TopicDetail>("topic", { name });
+  return topic.data === undefined ? <Pending of={topic} rows={12} /> : <ExistingTopic key={topic.data.id} about={topic.data} />;
+}
+
+/** Unmounts, with its dialogs, when the topic is deleted or recreated. */
+function ExistingTopic({ about }: { about: TopicDetail }) {
+  const { name } = about;
   const { createsTopics } = useSession();
   const nowMs = useNow(TICK_MS);
   const [dialog, setDialog] = useState<"copy" | "delete" | "grow" | "produce" | "purge" | null>(null);
-
-  if (topic.problem !== null) return <ProblemNote problem={topic.problem} />;
-  if (topic.data === undefined) return <Loading rows={12} />;
-  const about = topic.data;
   const compaction = compactionOf(Object.values(about.partitionsById));
   const may = (operation: string) => about.allowed?.includes(operation) !== false;
   return (
@@ -143,33 +149,34 @@ export function TopicPage() {
         {dialog === "copy" && <CreateTopic like={name} onClose={() => setDialog(null)} />}
         {dialog === "purge" && <PurgeTopic topic={about} onClose={() => setDialog(null)} />}
       </Suspense>
-      <AddPartitions topic={about} isOpen={dialog === "grow"} onClose={() => setDialog(null)} />
-      <DeleteTopic topic={about} isOpen={dialog === "delete"} onClose={() => setDialog(null)} />
+      {dialog === "grow" && <AddPartitions topic={about} onClose={() => setDialog(null)} />}
+      {dialog === "delete" && <DeleteTopic topic={about} onClose={() => setDialog(null)} />}
     </>
   );
 }
 
-function DeleteTopic({ topic, isOpen, onClose }: { topic: TopicDetail; isOpen: boolean; onClose: () => void }) {
+function DeleteTopic({ topic, onClose }: { topic: TopicDetail; onClose: () => void }) {
   const clusterId = useClusterId();
   const navigate = route.useNavigate();
   const [typed, setTyped] = useState("");
   const readers = Object.keys(topic.groups);
-  const isMeant = typed === topic.name && clusterId !== undefined;
   return (
     <Confirm
       title={`Delete ${topic.name}?`}
-      open={isOpen}
       onClose={onClose}
       action="Delete topic"
       isDanger
-      change={isMeant ? deleteTopic(clusterId, topic.name) : null}
-      command={`./taffrail topic delete ${topic.name}`}
+      change={clusterId === undefined ? null : deleteTopic(clusterId, topic.name)}
+      isConfirmed={typed === topic.name}
+      mismatch={(plan) => recreated(topic, plan)}
+      command={taffrail("topic delete", [topic.name])}
       onDone={() => void navigate({ to: "/topics" })}
     >
       <p>
         This deletes {plural(topic.partitions, "partition")} {topic.sizeBytes != null && `with ${bytes(topic.sizeBytes)} of records `}on all replicas. This cannot be undone.
         {readers.length > 0 && ` ${plural(readers.length, "consumer group")} ${readers.length === 1 ? "reads" : "read"} this topic: ${readers.slice(0, 5).join(", ")}${readers.length > 5 ? ", …" : ""}.`}
       </p>
+      {topic.groupsComplete === false && <GroupsNotMeasured />}
       <label className={styles.typed}>
         Type the topic name to confirm
         <input value={typed} onChange={(event) => setTyped(event.target.value)} spellCheck={false} autoComplete="off" placeholder={topic.name} />

@@ -1,6 +1,7 @@
 import type { Series } from "../../api/types";
 import { Chart } from "../../design/Chart";
-import { Empty, Loading, Panel } from "../../design/Panel";
+import { Empty, Panel } from "../../design/Panel";
+import { Pending } from "../../design/Pending";
 import { perSecond } from "../../format/numbers";
 import { useLive } from "../../live/useLive";
 import styles from "./Topic.module.css";
@@ -16,7 +17,7 @@ export function TopicRates({ topic }: { topic: string }) {
     <Panel title="Records in" note="last 15 minutes">
       <div className={styles.rates}>
         {series.data === undefined ? (
-          <Loading rows={4} />
+          <Pending of={series} rows={4} />
         ) : values.every((value) => value == null) ? (
           <Empty title="No records measured" />
         ) : (

@@ -1,10 +1,10 @@
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { settingsOf } from "../../api/admin";
-import { Refused } from "../../api/http";
 import { LANGUAGE_NAMES, placeOf, readSubject, SCHEMAS_KEY, type SubjectRow, subjectsOfTopic } from "../../api/schemas";
 import { useClusterId } from "../../api/useClusterId";
-import { Empty, Loading, Panel, ProblemNote } from "../../design/Panel";
+import { Empty, Panel } from "../../design/Panel";
+import { Failure, failureOf, Pending } from "../../design/Pending";
 import { SchemaView } from "../schemas/SchemaView";
 import styles from "./Topic.module.css";
 import { useTopic } from "./TopicPage";
@@ -16,7 +16,7 @@ function Enforcement({ topic }: { topic: string }) {
   const clusterId = useClusterId();
   const settings = useQuery({ queryKey: ["settings", clusterId, topic], queryFn: () => settingsOf(clusterId!, topic), enabled: clusterId !== undefined });
   const validation = settings.data?.find((setting) => setting.name === VALIDATION)?.value;
-  if (validation === undefined) return null;
+  if (validation === undefined) return <Failure of={settings} title="The topic's settings could not be loaded" />;
   return (
     <p className="soft">
       {validation === "true" ? "Values without a registered schema are rejected" : "Producers can still write values without a registered schema"} (
@@ -32,8 +32,7 @@ function Enforcement({ topic }: { topic: string }) {
 export function TopicSchemas() {
   const topic = useTopic();
   const subjects = useQuery({ queryKey: [...SCHEMAS_KEY, "topic", topic.name], queryFn: ({ signal }) => subjectsOfTopic(topic.name, signal) });
-  if (subjects.error instanceof Refused) return <ProblemNote problem={subjects.error.problem} />;
-  if (subjects.data === undefined) return <Loading rows={8} />;
+  if (subjects.data === undefined || failureOf(subjects) !== null) return <Pending of={subjects} rows={8} />;
   const values = subjects.data.find((row) => placeOf(row.subject)?.part === "values");
   const keys = subjects.data.find((row) => placeOf(row.subject)?.part === "keys");
   const subject = `${topic.name}-value`;
@@ -85,7 +84,7 @@ function LatestSchema({ row }: { row: SubjectRow }) {
         </Link>
         , {LANGUAGE_NAMES[row.schemaType]}, compatibility {row.compatibility}
       </p>
-      {latest === undefined ? <Loading rows={4} /> : <SchemaView version={latest} title={`Version ${latest.version}`} />}
+      {latest === undefined ? <Pending of={subject} rows={4} /> : <SchemaView version={latest} title={`Version ${latest.version}`} />}
     </>
   );
 }

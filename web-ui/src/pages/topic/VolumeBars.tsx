@@ -1,10 +1,10 @@
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { useEffect, useRef, useState } from "react";
-import { Refused } from "../../api/http";
 import { readVolume, type Volume } from "../../api/volume";
 import { Button, Segmented } from "../../design/Controls";
-import { Loading, Panel, ProblemNote } from "../../design/Panel";
+import { Loading, Panel } from "../../design/Panel";
+import { Failure, failureOf } from "../../design/Pending";
 import { plural } from "../../format/numbers";
 import { clock, dateTime, day } from "../../format/times";
 import styles from "./Records.module.css";
@@ -19,10 +19,10 @@ export function VolumeBars({ topic }: { topic: string }) {
   const volume = useQuery({ queryKey: ["volume", topic, search.span], queryFn: ({ signal }) => readVolume(topic, volumeQuery(search.span), signal), gcTime: 0, retry: false });
   const span = namedSpan(search.span);
   const total = volume.data?.records.reduce((sum, each) => sum + each, 0);
-  if (volume.error instanceof Refused) return <ProblemNote problem={volume.error.problem} />;
+  if (failureOf(volume) !== null) return <Failure of={volume} />;
   return (
     <Panel
-      title={total === undefined ? "Records over time" : `${plural(total, "record")} in this period`}
+      title={total === undefined ? "Records over time" : `${volume.data?.exact === false ? "Up to " : ""}${plural(total, "record")} in this period`}
       note={volume.data === undefined ? undefined : notes(volume.data)}
       actions={
         <>
@@ -46,11 +46,11 @@ export function VolumeBars({ topic }: { topic: string }) {
   );
 }
 
-function notes({ fromMs, bucketMs, records, unknown }: Volume): string {
+function notes({ fromMs, bucketMs, records, unknown, exact }: Volume): string {
   const missing = unknown.length === 0 ? "" : `; ${plural(unknown.length, "partition")} did not respond`;
   const toMs = fromMs + bucketMs * records.length;
   const end = day(fromMs) === day(toMs) ? clock(toMs) : `${day(toMs)} ${clock(toMs)}`;
-  return `${day(fromMs)} ${clock(fromMs)} to ${end}${missing}`;
+  return `${day(fromMs)} ${clock(fromMs)} to ${end}${missing}${exact === false ? "; counted by offsets, which include transaction markers" : ""}`;
 }
 
 function Bars({ volume, onChoose }: { volume: Volume; onChoose: (one: number, other: number) => void }) {

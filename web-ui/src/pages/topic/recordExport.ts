@@ -1,11 +1,12 @@
 // Reads a selection of records to its end, page by page, and writes it as a file's text.
-import type { RecordPage, StoredRecord } from "../../api/records";
-import { textOf, toBase64 } from "../../decode/bytes";
+import type { Decoded, RecordPage, StoredBytes, StoredRecord } from "../../api/records";
+import { fromBase64, textOf } from "../../decode/bytes";
 import { inFull } from "../../decode/layout";
-import { bytesOf, isJson, type Reading } from "../../decode/reading";
+import { isJson, type Reading } from "../../decode/reading";
 import type { RecordReader } from "../../decode/useReader";
 import { csvField } from "../../format/csv";
-import { type Datum, inOneLine } from "../../json/source";
+import { hasTime } from "../../format/times";
+import { inOneLine, membersOf } from "../../json/source";
 
 export type ExportFormat = "jsonl" | "csv";
 
@@ -70,24 +71,27 @@ export function fileHead(format: ExportFormat): string {
 /** Records as lines of a file: CSV as in RFC 4180 with keys and values as they are read, or JSON lines that can be produced again with `mode=record`. */
 export function fileLines(format: ExportFormat, records: StoredRecord[], reader: RecordReader): string {
   if (format === "jsonl") return records.map((record) => `${jsonLine(record)}\n`).join("");
-  return records.map((record) => `${[record.partition, record.offset, record.timestamp, cell(reader.key(record)), cell(reader.value(record)), csvField(inOneLine(record.headers.json))].join(",")}\r\n`).join("");
+  return records.map((record) => `${[record.partition, record.offset, hasTime(record.timestamp) ? record.timestamp : "", cell(reader.key(record)), cell(reader.value(record)), csvField(inOneLine(record.headers.json))].join(",")}\r\n`).join("");
 }
 
-function jsonLine({ topic, partition, offset, timestamp, key, value, headers }: StoredRecord): string {
-  return `{"topic":${JSON.stringify(topic)},"partition":${partition},"offset":${offset},"timestamp":"${timestamp}","key":${jsonOfStored(key)},"value":${jsonOfStored(value)},"headers":${inOneLine(headers.json)}}`;
+/** The decoded view of a key or a value is added for readers. Producing ignores it. */
+function jsonLine({ topic, partition, offset, timestamp, key, value, decodedKey, decodedValue, headers, headerList }: StoredRecord): string {
+  const part = (name: string, bytes: StoredBytes | null, decoded: Decoded | null) =>
+    decoded === null ? `"${name}":${jsonOfStored(bytes)}` : `"${name}":${JSON.stringify(bytes)},"${name}_schema_id":${decoded.schemaId},"${name}_json":${inOneLine(decoded.json)}`;
+  const place = `"topic":${JSON.stringify(topic)},"partition":${partition},"offset":${offset},"timestamp":${hasTime(timestamp) ? `"${timestamp}"` : "null"}`;
+  const ordered = headerList === null ? "" : `,"header_list":${inOneLine(headerList.json)}`;
+  return `{${place},${part("key", key, decodedKey)},${part("value", value, decodedValue)},"headers":${inOneLine(headers.json)}${ordered}}`;
 }
 
-const ONLY_BASE64 = /^\{\s*"base64"\s*:\s*"[^"]*"\s*\}$/;
 const DOCUMENT_OR_NUMBER = /^(?:[[{]|-?\d|true$|false$)/;
 
-/** JSON from which `mode=record` makes the same bytes: what would be read as something else stands there as a text. */
-export function jsonOfStored(value: Datum): string {
-  const bytes = bytesOf(value);
-  if (bytes === null) return "null";
-  const text = textOf(bytes);
-  if (text === null) return `{"base64":"${toBase64(bytes)}"}`;
-  const isItself = DOCUMENT_OR_NUMBER.test(text) && text === text.trim() && isJson(text) && !ONLY_BASE64.test(text);
-  return isItself ? inOneLine(text) : JSON.stringify(text);
+/** JSON from which `mode=record` produces the same bytes: the JSON itself if it is compact and unambiguous, or else a string or base64. */
+export function jsonOfStored(value: StoredBytes | null): string {
+  if (value === null) return "null";
+  const text = textOf(fromBase64(value.base64));
+  if (text === null) return JSON.stringify(value);
+  const isItself = DOCUMENT_OR_NUMBER.test(text) && isJson(text) && text === inOneLine(text) && !(text.startsWith("{") && membersOf(text)[0]?.[0] === "base64");
+  return isItself ? text : JSON.stringify(text);
 }
 
 /** A missing key or value is an empty field, an empty one is `""`. */

@@ -2,17 +2,19 @@
 import type { StoredRecord } from "../../api/records";
 import type { KeyAddress } from "../../api/table";
 import { textOf, toBase64, utf8 } from "../../decode/bytes";
-import { base64Of, bytesOf } from "../../decode/reading";
+import { bytesOf } from "../../decode/reading";
 
 /** A path with this text would mean a directory. */
 const DOTS = /^\.{1,2}$/;
+/** Servers and proxies reject these in a path. */
+const UNSAFE = /[\p{Cc}\\]/u;
 const NUMBER = /^-?\d+$/;
 
 /** Null for a key that no path can have. */
 export function addressOf(bytes: Uint8Array): KeyAddress | null {
   if (bytes.length === 0) return null;
   const text = textOf(bytes);
-  if (text === null || DOTS.test(text) || text.includes("\0")) return { segment: toBase64(bytes).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", ""), format: "base64" };
+  if (text === null || DOTS.test(text) || UNSAFE.test(text)) return { segment: toBase64(bytes).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", ""), format: "base64" };
   return NUMBER.test(text) ? { segment: text, format: "string" } : { segment: text };
 }
 
@@ -26,6 +28,7 @@ export function addressOfNew(typed: string, format: NewKeyFormat): KeyAddress | 
 
 /** The text of a value that can be edited; null for other bytes. */
 export function editable(record: StoredRecord): string | null {
+  if (record.decodedValue !== null) return record.decodedValue.json;
   const bytes = bytesOf(record.value);
   const text = bytes === null ? null : textOf(bytes);
   // A text box changes carriage returns.
@@ -36,8 +39,7 @@ export function editable(record: StoredRecord): string | null {
 export function lastOfEach(records: StoredRecord[]): StoredRecord[] {
   const byKey = new Map<string | undefined, StoredRecord>();
   for (const record of records) {
-    const stored = record.storedKey ?? record.key;
-    const key = stored === null ? undefined : base64Of(stored);
+    const key = record.key?.base64;
     byKey.delete(key);
     byKey.set(key, record);
   }

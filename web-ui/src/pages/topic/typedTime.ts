@@ -1,25 +1,23 @@
 // Times as people type them and as the page shows them, in the browser's time zone; an address has them in ISO 8601.
 import { clockMs, day } from "../../format/times";
 
-const DURATION = /^\d{1,9}(ms|s|m|h|d)$/;
+/** What the gateway parses itself: numbers, durations, `@TIME`, and times with an offset. It also rejects the implausible ones. */
+const FOR_THE_GATEWAY = /^(?:s?@.+|-?(?:\d+(?:ms|[smhdw]))+|-?P[\dT-][\w.-]*|\d{4}-\d\d-\d\d[T ]\d\d:[\d:.]+(?:Z|[+-][\d:]+))$/i;
 const CLOCK = /^(\d{1,2}):(\d{2})(?::(\d{2})(?:[.,](\d{1,3}))?)?$/;
 const LOCAL = /^(\d{4})-(\d{1,2})-(\d{1,2})(?:[T ]+(\S+))?$/;
-const ZONED = /^\d{4}-\d{2}-\d{2}[T ]\d{2}:\d{2}.*(?:Z|[+-]\d{2}:?\d{2})$/i;
-/** Below this a plain number can be no time: it is the milliseconds of 1973. */
-const EPOCH_MS_MIN = 100_000_000_000;
 
 export const TIME_EXAMPLES = "2026-12-23 21:04, 21:04 or 10m";
 
 /**
- * What was typed, as the API takes it: a time in ISO 8601, or a duration such as `10m` back from now. Null for anything else.
+ * A typed time for the API. Local times are converted here, because the gateway would read them as UTC. Null if it is no time.
  *
  * @param isEnd whether a range ends there: a day alone is then in the range, and not its border
  */
 export function readTime(typed: string, nowMs: number, isEnd = false): string | null {
   const text = typed.trim();
-  if (DURATION.test(text)) return isEnd ? iso(nowMs - durationMs(text)) : text;
-  if (ZONED.test(text)) return iso(Date.parse(text.replace(" ", "T")));
-  if (/^\d{12,14}$/.test(text) && Number(text) >= EPOCH_MS_MIN) return iso(Number(text));
+  if (FOR_THE_GATEWAY.test(text)) return text;
+  // Without the @, a number is an offset.
+  if (/^\d+$/.test(text)) return `@${text}`;
   const clock = clockOf(text);
   if (clock !== null) {
     const now = new Date(nowMs);
@@ -43,13 +41,6 @@ function clockOf(text: string): Clock | null {
   if (parts === null) return null;
   const clock: Clock = [Number(parts[1]), Number(parts[2]), Number(parts[3] ?? 0), Number((parts[4] ?? "0").padEnd(3, "0"))];
   return clock[0] < 24 && clock[1] < 60 && clock[2] < 60 ? clock : null;
-}
-
-const UNITS: Record<string, number> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-
-function durationMs(text: string): number {
-  const [, count, unit] = /^(\d+)(\D+)$/.exec(text)!;
-  return Number(count) * UNITS[unit!]!;
 }
 
 const iso = (ms: number): string | null => (Number.isFinite(ms) && Math.abs(ms) <= 8.64e15 ? new Date(ms).toISOString() : null);

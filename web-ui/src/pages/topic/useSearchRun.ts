@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import { readEvents, type StreamEvent } from "../../api/eventStream";
-import { Refused } from "../../api/http";
+import { problemFrom } from "../../api/http";
 import { parseRecord, type ReadQuery, readPath } from "../../api/records";
 import { evolve, NOTHING_YET, type Progress, type SearchEvent, type SearchRun } from "./searchRun";
 
@@ -64,7 +64,7 @@ export function useSearchRun(topic: string, query: ReadQuery): { run: SearchRun;
         if (chars > FOUND_CHARS_MAX && state.phase === "running") abort.abort("stopped");
       }, abort.signal).then(
         () => state.phase === "running" && take([{ kind: "failed", problem: { title: "Search interrupted", status: 0, detail: "The gateway closed the response early. Select Continue to resume the search." } }]),
-        (failure: unknown) => take([{ kind: "failed", problem: failure instanceof Refused ? failure.problem : { title: "No response", status: 0, detail: "The gateway is not responding. Select Continue to retry." } }]),
+        (failure: unknown) => take([{ kind: "failed", problem: problemFrom(failure) }]),
       );
     },
     [topic, asked],

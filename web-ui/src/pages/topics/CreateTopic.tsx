@@ -1,12 +1,15 @@
 import { useQuery } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { useEffect, useId, useState } from "react";
-import { createTopic, quoted } from "../../api/admin";
+import { createTopic } from "../../api/admin";
 import { definitionOf } from "../../api/topicFiles";
 import type { Paged, Topic, TopicDetail } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
+import { Confirm } from "../../design/Confirm";
 import { Field } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
+import { Failure } from "../../design/Pending";
+import { readInteger } from "../../format/numbers";
+import { taffrail } from "../../format/shell";
 import { useLive } from "../../live/useLive";
 import { readSettings, writeSettings } from "./settingLines";
 import styles from "./Topics.module.css";
@@ -17,7 +20,7 @@ const OFFERED = 20;
 /** What is left empty the cluster decides, and the request then does not name it. */
 function wholeNumber(text: string): number | null | undefined {
   if (text.trim() === "") return null;
-  const value = Number(text);
+  const value = Number(readInteger(text));
   return Number.isInteger(value) && value > 0 ? value : undefined;
 }
 
@@ -30,7 +33,8 @@ export function CreateTopic({ like = "", onClose }: { like?: string; onClose: ()
   const [partitions, setPartitions] = useState("");
   const [replicas, setReplicas] = useState("");
   const [lines, setLines] = useState("");
-  const definition = useModel(clusterId, model);
+  const source = useModel(clusterId, model);
+  const definition = source.data;
   useEffect(() => {
     if (definition === undefined) return;
     setPartitions(String(definition.partitions));
@@ -42,23 +46,15 @@ export function CreateTopic({ like = "", onClose }: { like?: string; onClose: ()
   const replication = wholeNumber(replicas);
   const { settings, problem } = readSettings(lines);
   const isNamed = NAME.test(name) && name !== "." && name !== "..";
-  const isSound = clusterId !== undefined && isNamed && partitionCount !== undefined && replication !== undefined && problem === null;
-  const words = [
-    "./taffrail topic create",
-    name,
-    ...(partitionCount ? ["-p", String(partitionCount)] : []),
-    ...(replication ? ["-r", String(replication)] : []),
-    ...Object.entries(settings).flatMap(([setting, value]) => ["-c", quoted(`${setting}=${value}`)]),
-  ];
-
+  const isSound = clusterId !== undefined && (model === "" || definition !== undefined) && isNamed && partitionCount !== undefined && replication !== undefined && problem === null;
+  const command = taffrail("topic create", [name], { "-p": partitionCount ?? null, "-r": replication ?? null, "-c": Object.entries(settings).map(([setting, value]) => `${setting}=${value}`) });
   return (
     <Confirm
       title={like === "" ? "Create a topic" : `Create a topic like ${like}`}
-      open
       onClose={onClose}
       action="Create topic"
       change={isSound ? createTopic(clusterId, name, partitionCount, replication, settings) : null}
-      command={words.join(" ")}
+      command={command}
       onDone={() => void navigate({ to: "/topics/$topic/partitions", params: { topic: name } })}
     >
       <div className={styles.form}>
@@ -66,6 +62,7 @@ export function CreateTopic({ like = "", onClose }: { like?: string; onClose: ()
           <input value={name} onChange={(event) => setName(event.target.value.trim())} spellCheck={false} autoComplete="off" />
         </Field>
         {like === "" && <ModelField value={model} isFound={definition !== undefined} onChange={setModel} />}
+        <Failure of={source} title={`The settings of ${model} could not be loaded`} />
         <div className={styles.pair}>
           <Field label="Partitions" hint={partitionCount === undefined ? "Enter a positive integer" : "Can be increased later, not decreased"}>
             <input inputMode="numeric" value={partitions} placeholder="cluster default" onChange={(event) => setPartitions(event.target.value)} />
@@ -92,14 +89,14 @@ function useModel(clusterId: string | undefined, name: string) {
     enabled: clusterId !== undefined && isThere,
     staleTime: Infinity,
     gcTime: 0,
-  }).data;
+  });
 }
 
 function ModelField({ value, isFound, onChange }: { value: string; isFound: boolean; onChange: (topic: string) => void }) {
   const list = useId();
   const topics = useLive<Paged<Topic>>("topics", { q: value, limit: OFFERED, offset: 0 });
   return (
-    <Field label="Like topic" hint={isFound ? `Uses the partitions, replicas and settings of ${value}` : "Optional. Copies its partition count, replication factor and settings, but not its records"}>
+    <Field label="Like topic" hint={isFound ? `Uses the partitions, replicas and settings of ${value}` : value !== "" ? `Topic ${value} was not found` : "Optional. Copies its partition count, replication factor and settings, but not its records"}>
       <input list={list} value={value} placeholder="none" onChange={(event) => onChange(event.target.value.trim())} spellCheck={false} autoComplete="off" />
       <datalist id={list}>
         {(topics.data?.items ?? []).map((topic) => (

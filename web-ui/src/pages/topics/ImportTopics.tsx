@@ -1,34 +1,22 @@
-import { useQuery } from "@tanstack/react-query";
 import { type SyntheticEvent, useState } from "react";
-import { dryRun } from "../../api/admin";
-import { Refused } from "../../api/http";
 import { type Difference, type ImportedTopic, importTopics, type TopicImport } from "../../api/topicFiles";
 import { useClusterId } from "../../api/useClusterId";
+import { Confirm } from "../../design/Confirm";
 import { Field } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
-import { Loading, ProblemNote } from "../../design/Panel";
 import { Tag } from "../../design/Status";
 import { grouped, plural } from "../../format/numbers";
+import { taffrail } from "../../format/shell";
 import { inWords } from "../topic/settingWords";
 import styles from "./Topics.module.css";
 
 /** Creates and changes topics as a file says. The server tells what would change before anything is sent. */
 export function ImportTopics({ onClose }: { onClose: () => void }) {
   const clusterId = useClusterId();
-  const [chosen, setChosen] = useState<{ file: File; atMs: number } | null>(null);
-  const change = chosen === null || clusterId === undefined ? null : importTopics(clusterId, chosen.file);
-  const plan = useQuery({
-    queryKey: ["import", clusterId, chosen?.atMs],
-    queryFn: () => dryRun<TopicImport>(change!),
-    enabled: change !== null,
-    retry: false,
-    gcTime: 0,
-  });
-  const problem = plan.error instanceof Refused ? plan.error.problem : null;
-  const changes = plan.data?.data ?? [];
+  const [chosen, setChosen] = useState<File | null>(null);
+  const change = chosen === null || clusterId === undefined ? null : importTopics(clusterId, chosen);
   // A browser does not read a file again that was saved since it was chosen, so its content is kept.
   const choose = async (file: File | undefined) => {
-    if (file !== undefined) setChosen({ file: new File([await file.arrayBuffer()], file.name, { type: "application/json" }), atMs: Date.now() });
+    if (file !== undefined) setChosen(new File([await file.arrayBuffer()], file.name, { type: "application/json" }));
   };
   /** A browser says nothing when the same file is chosen again. */
   const forget = (event: SyntheticEvent<HTMLInputElement>) => {
@@ -37,29 +25,24 @@ export function ImportTopics({ onClose }: { onClose: () => void }) {
   };
 
   return (
-    <Confirm
+    <Confirm<TopicImport>
       title="Import topics"
-      open
       onClose={onClose}
       wide
-      action={changes.length === 0 ? "Import" : `Import ${plural(changes.length, "topic")}`}
-      change={changes.length === 0 ? null : change}
-      command={`./taffrail topic import ${chosen?.file.name ?? "topics.json"}`}
+      action={(plan) => (plan === undefined || plan.data.length === 0 ? "Import" : `Import ${plural(plan.data.length, "topic")}`)}
+      change={change}
+      apply={(plan) => (plan.data.length === 0 ? null : change)}
+      command={taffrail("topic import", [chosen?.name ?? "topics.json"])}
     >
-      <p>Creates the topics in the file, adds partitions and changes settings. No topics are deleted, and topics that are not in the file are not changed.</p>
-      <Field label="File" hint="A file in the format of “Export”. If you edit the file, select it again.">
-        <input
-          type="file"
-          accept=".json,application/json"
-          className={styles.file}
-          onClick={forget}
-          onDrop={forget}
-          onChange={(event) => void choose(event.target.files?.[0])}
-        />
-      </Field>
-      {problem !== null && <ProblemNote problem={{ ...problem, title: "Nothing was changed" }} />}
-      {change !== null && plan.data === undefined && problem === null && <Loading rows={4} />}
-      {plan.data !== undefined && <Preview plan={plan.data} />}
+      {(plan) => (
+        <>
+          <p>Creates the topics in the file, adds partitions and changes settings. No topics are deleted, and topics that are not in the file are not changed.</p>
+          <Field label="File" hint="A file in the format of “Export”. If you edit the file, select it again.">
+            <input type="file" accept=".json,application/json" className={styles.file} onClick={forget} onDrop={forget} onChange={(event) => void choose(event.target.files?.[0])} />
+          </Field>
+          {plan !== undefined && <Preview plan={plan} />}
+        </>
+      )}
     </Confirm>
   );
 }

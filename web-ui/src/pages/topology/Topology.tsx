@@ -1,7 +1,8 @@
 import { useNavigate } from "@tanstack/react-router";
 import type { ReactNode } from "react";
 import type { Nodes } from "../../api/types";
-import { Loading, PageHead, Panel, ProblemNote } from "../../design/Panel";
+import { PageHead, Panel } from "../../design/Panel";
+import { Pending } from "../../design/Pending";
 import type { Signal } from "../../design/Status";
 import { plural } from "../../format/numbers";
 import { useLive } from "../../live/useLive";
@@ -13,8 +14,7 @@ import styles from "./Topology.module.css";
 /** The nodes and the traffic between them: bands are bytes per second, dashed lines the metadata. */
 export function Topology() {
   const nodes = useLive<Nodes>("nodes");
-  if (nodes.problem !== null) return <ProblemNote problem={nodes.problem} />;
-  if (nodes.data === undefined) return <Loading rows={12} />;
+  if (nodes.data === undefined) return <Pending of={nodes} rows={12} />;
   const { brokers, gateways, controllers } = nodes.data;
   return (
     <>

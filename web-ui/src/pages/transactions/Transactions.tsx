@@ -4,16 +4,17 @@ import { abortTransaction } from "../../api/admin";
 import type { OpenTransaction, TransactionPage } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
 import { useNow } from "../../app/useNow";
+import { Confirm } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
-import { Confirm } from "../../design/Dialog";
-import { Empty, Loading, PageHead, Panel, ProblemNote } from "../../design/Panel";
+import { Empty, Notice, PageHead, Panel } from "../../design/Panel";
+import { Pending } from "../../design/Pending";
 import { Status, Tag } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { grouped, plural } from "../../format/numbers";
 import { duration } from "../../format/times";
 import { useLive } from "../../live/useLive";
 import styles from "./Transactions.module.css";
-import { abortCommand, heldRecords, nameOf, stateOf } from "./transactionState";
+import { abortCommand, heldRecords, isSameTransaction, nameOf, stateOf } from "./transactionState";
 
 const TICK_MS = 1_000;
 const NAMED_MAX = 3;
@@ -63,8 +64,7 @@ export function Transactions() {
     },
   ];
 
-  if (page.problem !== null) return <ProblemNote problem={page.problem} />;
-  if (page.data === undefined) return <Loading rows={12} />;
+  if (page.data === undefined) return <Pending of={page} rows={12} />;
   const { total, heldBack, heldBackRecords, items } = page.data;
   return (
     <>
@@ -73,6 +73,7 @@ export function Transactions() {
         {heldBack > 0 && ` · read_committed consumers are waiting for ${plural(heldBackRecords, "record")} in ${plural(heldBack, "partition")}`}
       </PageHead>
       <Panel flush>
+        {total > items.length && <Notice>Only the oldest {grouped(items.length)} transactions are listed.</Notice>}
         <Table
           label="Open transactions"
           columns={columns}
@@ -90,11 +91,11 @@ export function Transactions() {
       {chosen !== null && (
         <Confirm
           title={`Abort the transaction ${nameOf(chosen)}?`}
-          open
           onClose={() => setChosen(null)}
           action="Abort transaction"
           isDanger
           change={clusterId === undefined ? null : abortTransaction(clusterId, chosen)}
+          mismatch={(plan) => (isSameTransaction(chosen, plan.targets[0]) ? null : "The selected transaction has ended, and its producer has started another one. Close this dialog, and check the list.")}
           command={abortCommand(chosen)}
         >
           {chosen.id == null ? (

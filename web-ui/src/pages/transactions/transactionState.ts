@@ -1,6 +1,6 @@
-import { quoted } from "../../api/admin";
 import type { OpenTransaction } from "../../api/types";
 import type { Signal } from "../../design/Status";
+import { type ShellCommand, taffrail } from "../../format/shell";
 
 // Kafka's words for the state of an open transaction, and one for those that no coordinator knows.
 const STATES: Record<string, { signal: Signal; words: string }> = {
@@ -17,7 +17,12 @@ export const heldRecords = ({ partitions }: Pick<OpenTransaction, "partitions">)
 
 export const nameOf = ({ id, producerId }: Pick<OpenTransaction, "id" | "producerId">): string => id ?? `of producer ${producerId}`;
 
-export function abortCommand({ id, producerId, partitions: [held] }: OpenTransaction): string {
-  const which = id == null && held !== undefined ? `--topic ${quoted(held.topic)} --partition ${held.partition} --producer ${producerId}` : quoted(id ?? "");
-  return `./taffrail transaction abort ${which}`;
+/** Whether the target of an abort plan is this transaction, and not a later one of its producer. */
+export function isSameTransaction({ id, producerId, producerEpoch, startMs, partitions: [held] }: OpenTransaction, target: Record<string, unknown> | undefined): boolean {
+  if (target?.producer_id !== Number(producerId) || target.producer_epoch !== producerEpoch) return false;
+  return id == null ? target.start_offset === Number(held?.startOffset) : Date.parse(String(target.started_at)) === startMs;
+}
+
+export function abortCommand({ id, producerId, partitions: [held] }: OpenTransaction): ShellCommand {
+  return id == null && held !== undefined ? taffrail("transaction abort", [], { "--topic": held.topic, "--partition": held.partition, "--producer": producerId }) : taffrail("transaction abort", [id ?? ""]);
 }

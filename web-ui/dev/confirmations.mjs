@@ -1,0 +1,247 @@
+// The dashboard's confirmation dialogs, for dialogs.mjs. Each entry has:
+//   create(name)  creates a target with a unique name
+//   path(name)    its page
+//   open(name)    opens the dialog there, and fills it in
+//   state(name)   reads what the dialog would change
+//   change(name), remove(name)  interfere while the dialog is open; absent if the target cannot change in that way
+//   isChangeElsewhere  true if change() alters the plan, but not what state() reads
+//   isCached  true if all targets share one query, whose earlier result the page would show first
+import { spawn } from "node:child_process";
+import { createServer } from "node:http";
+import { setTimeout as pause } from "node:timers/promises";
+
+const POLL_MS = 50;
+const WAIT_MS = 30_000;
+const CLUSTER = "/v3/clusters/local";
+
+export async function until(what, isSo) {
+  for (const endMs = Date.now() + WAIT_MS; Date.now() < endMs; await pause(POLL_MS)) if (await isSo()) return;
+  throw new Error(`timed out waiting for ${what}`);
+}
+
+/** A Kafka Connect worker with the connectors in the map, each with its state. */
+function connectWorker(port, connectors) {
+  return createServer((request, response) => {
+    const [, , name, action] = new URL(request.url, "http://localhost").pathname.split("/");
+    const reply = (status, body) => response.writeHead(status, { "Content-Type": "application/json" }).end(JSON.stringify(body));
+    const about = ([each, state]) => [each, { status: { name: each, type: "sink", connector: { state, worker_id: "w" }, tasks: [] }, info: { name: each, type: "sink", config: { "connector.class": "Sink" }, tasks: [] } }];
+    if (name === undefined) return reply(200, Object.fromEntries([...connectors].map(about)));
+    if (!connectors.has(name)) return reply(404, { error_code: 404, message: `Connector ${name} not found` });
+    if (action === "pause") connectors.set(name, "PAUSED");
+    return reply(202, {});
+  }).listen(port, "127.0.0.1").unref();
+}
+
+export async function confirmations({ page, url, kafka, connectPort }) {
+  const request = (method, path, body) => fetch(url + path, { method, headers: { "Content-Type": "application/json" }, ...(body === undefined ? {} : { body: JSON.stringify(body) }) });
+  const api = async (method, path, body) => {
+    const response = await request(method, path, body);
+    const text = await response.text();
+    if (!response.ok || response.status === 207) throw new Error(`${method} ${path}: ${response.status} ${text}`);
+    return text === "" ? null : JSON.parse(text);
+  };
+  const read = async (path, pick = (body) => body) => {
+    const response = await request("GET", path);
+    return response.ok ? pick(await response.json()) : response.status;
+  };
+  const dialog = page.getByRole("dialog");
+  const press = (name) => page.locator("main").getByRole("button", { name, exact: true }).click();
+
+  const topic = (name) => `${CLUSTER}/topics/${name}`;
+  const createTopic = (name, more = {}) => api("POST", `${CLUSTER}/topics`, { topic_name: name, partitions_count: 1, replication_factor: 1, ...more });
+  const deleteTopic = (name) => api("DELETE", topic(name));
+  const topicState = (name) => read(`/ui/v1/topics/${name}`, ({ id, partitionsById }) => [id, Object.values(partitionsById).map(({ replicas, leader, startOffset }) => [replicas, leader, startOffset])]);
+  const produce = (name) => api("POST", `/topics/${name}/records`, "record");
+  const ofTopic = { create: createTopic, path: (name) => `/topics/${name}/partitions`, state: topicState, remove: deleteTopic };
+  const recreate = (name) => deleteTopic(name).then(() => createTopic(name));
+  const setting = (owner, name, value) => api("POST", `${owner}configs:alter`, { data: [value === null ? { name, operation: "DELETE" } : { name, value }] });
+  const edit = async (name, value) => {
+    await press(`Change ${name}`);
+    await dialog.getByLabel(/^Value/).fill(value);
+  };
+
+  const commit = (group, offset) => api("POST", "/transactions", { records: [{ topic: "consumed", value: 1 }], offsets: { [group]: [{ topic: "consumed", partition: 0, offset }] } });
+  const ofGroup = {
+    create: (name) => commit(name, 0),
+    path: (name) => `/groups/${name}`,
+    state: (name) => read(`/ui/v1/groups/${name}`, ({ partitions }) => partitions[0]?.committed),
+    change: (name) => commit(name, 1),
+    remove: (name) => api("DELETE", `${CLUSTER}/consumer-groups/${name}`),
+  };
+
+  const producers = new Map();
+  const transaction = (name) => read(`${CLUSTER}/transactions/${name}`, ({ state }) => state);
+  const begin = async (name) => {
+    const kcat = spawn("kcat", ["-P", "-b", kafka, "-t", "consumed", "-X", `transactional.id=${name}`], { stdio: ["pipe", "ignore", "ignore"] });
+    producers.set(name, kcat);
+    // kcat reads its input in blocks, and commits when the input ends.
+    kcat.stdin.on("error", () => undefined).write(`record\n${"-".repeat(4096)}`);
+    await until("an open transaction", async () => (await transaction(name)) === "ONGOING");
+  };
+  const end = async (name) => {
+    producers.get(name).stdin.end();
+    await until("the commit", async () => (await transaction(name)) === "COMPLETE_COMMIT");
+  };
+  process.on("exit", () => producers.forEach((kcat) => kcat.kill("SIGKILL")));
+
+  const schema = (...fields) => JSON.stringify({ type: "record", name: "R", fields });
+  const register = (name, ...fields) => api("POST", `/subjects/${name}/versions`, { schema: schema(...fields) });
+  const ofSubject = { create: (name) => register(name), path: (name) => `/schemas/${name}`, state: (name) => read(`/subjects/${name}/versions`) };
+
+  const password = (name, text) => api("PUT", `${CLUSTER}/users/${name}`, { password: text });
+  const ofUser = {
+    create: (name) => password(name, "first-password"),
+    path: (name) => `/security?user=${name}`,
+    // A password cannot be read, but each change is an event.
+    state: (name) => read(`${CLUSTER}/users/${name}`).then(async (user) => [user, await read(`/ui/v1/events?q=${name}`, ({ items }) => items.length)]),
+    change: (name) => password(name, "second-password"),
+    remove: (name) => api("DELETE", `${CLUSTER}/users/${name}`),
+  };
+  const acl = (name) => ({ resource_type: "TOPIC", resource_name: name, pattern_type: "LITERAL", principal: `User:${name}`, host: "*", operation: "READ", permission: "ALLOW" });
+  const acls = (name) => read(`${CLUSTER}/acls?principal=User:${name}`, ({ data }) => data.length);
+  const keys = (name) => read(`${CLUSTER}/api-keys`, ({ data }) => data.filter((key) => key.user_name === name).map(({ id }) => id));
+
+  const [one, other] = Object.keys((await api("GET", "/ui/v1/nodes")).brokers).map(Number);
+  const move = (name, replicas) => api("POST", `${CLUSTER}/topics/-/partitions/-/reassignment`, { data: [{ topic_name: name, partition_id: 0, replicas }] });
+  const createOn = (name, replicas, more = {}) => api("POST", `${CLUSTER}/topics`, { topic_name: name, replicas_assignments: [{ partition_id: 0, broker_ids: replicas }], ...more });
+  const moved = async (name, replicas) => {
+    await move(name, replicas);
+    await until("the reassignment", async () => String((await topicState(name))[1][0][0]) === String(replicas));
+  };
+  /** A topic whose leader is not its preferred replica. */
+  const unbalanced = (name) => createOn(name, [one, other]).then(() => moved(name, [other, one]));
+  const drain = (method) => api(method, `${CLUSTER}/brokers/${other}/drain`);
+
+  const connectors = new Map();
+  connectWorker(connectPort, connectors);
+  await produce("consumed");
+  await produce("consumed");
+
+  return {
+    "Create topic": {
+      create: () => undefined,
+      path: () => "/topics",
+      open: (name) => press("Create topic").then(() => dialog.getByLabel(/^Name/).fill(name)),
+      state: topicState,
+      change: createTopic,
+    },
+    "Delete topic": { ...ofTopic, open: (name) => press("Delete topic").then(() => dialog.getByLabel(/^Type the topic name/).fill(name)), change: recreate },
+    "Add partitions": { ...ofTopic, open: () => press("Add partitions").then(() => dialog.getByLabel(/^New number/).fill("3")), change: (name) => api("PATCH", topic(name), { partitions_count: 2 }) },
+    "Delete records": { ...ofTopic, create: produce, open: () => press("Delete records"), change: (name) => recreate(name).then(() => produce(name)) },
+    "Topic setting": {
+      ...ofTopic,
+      path: (name) => `/topics/${name}/config`,
+      open: () => edit("retention.ms", "7").then(() => dialog.getByText("can delete existing records").waitFor()),
+      state: (name) => read(`${topic(name)}/configs/retention.ms`, ({ value }) => value),
+      change: (name) => setting(`${topic(name)}/`, "retention.ms", "86400000"),
+    },
+    "Import topics": {
+      ...ofTopic,
+      path: () => "/topics",
+      open: async (name) => {
+        await press("Import");
+        await dialog.getByLabel(/^File/).setInputFiles({ name: "topics.json", mimeType: "application/json", buffer: Buffer.from(JSON.stringify({ topics: [{ name, partitions: 3, replicas: 1 }] })) });
+      },
+      change: (name) => api("PATCH", topic(name), { partitions_count: 2 }),
+    },
+    "Table key": {
+      create: (name) => createTopic(name, { configs: [{ name: "cleanup.policy", value: "compact" }] }).then(() => api("PUT", `/topics/${name}/table/k`, 1)),
+      path: (name) => `/topics/${name}/table`,
+      open: () => press("Change k").then(() => dialog.getByLabel(/^Value/).fill("2")),
+      state: (name) => read(`/topics/${name}/table/k`, ({ value }) => value),
+      change: (name) => api("PUT", `/topics/${name}/table/k`, 3),
+      remove: (name) => api("DELETE", `/topics/${name}/table/k`),
+    },
+    "Delete group": { ...ofGroup, open: () => press("Delete") },
+    "Reset offsets": { ...ofGroup, open: () => press("Reset offsets") },
+    "Abort transaction": { create: begin, path: () => "/transactions", open: (name) => press(`Abort ${name}`), state: (name) => read(`${CLUSTER}/transactions/${name}`, (each) => [each.state, each.producer_epoch]), change: (name) => end(name).then(() => begin(name)), remove: end },
+    "Delete schemas": { ...ofSubject, open: () => press("Delete"), change: (name) => register(name, { name: "a", type: "int", default: 0 }), remove: (name) => api("DELETE", `/subjects/${name}`) },
+    "Change compatibility": {
+      ...ofSubject,
+      create: (name) => register(name).then(() => api("PUT", `/config/${name}`, { compatibility: "FORWARD" })),
+      open: () => press("Change compatibility").then(() => dialog.getByRole("combobox").selectOption("NONE")),
+      state: (name) => read(`/config/${name}`),
+      change: (name) => api("PUT", `/config/${name}`, { compatibility: "FULL" }),
+      remove: (name) => api("DELETE", `/config/${name}`),
+    },
+    "Register schema": {
+      ...ofSubject,
+      path: (name) => `/schemas/${name}?edit=true`,
+      open: () => page.getByLabel("Schema", { exact: true }).fill(schema({ name: "a", type: "int", default: 0 })).then(() => press("Register")),
+      change: (name) => register(name, { name: "a", type: "string", default: "" }),
+    },
+    "Add user": {
+      ...ofUser,
+      create: () => undefined,
+      remove: undefined,
+      open: async (name) => {
+        await press("Add user");
+        await dialog.getByLabel(/^User/).fill(name);
+        await dialog.getByLabel(/^Password/).fill("typed-password");
+      },
+    },
+    "New password": { ...ofUser, open: () => press("New password").then(() => dialog.getByLabel(/^Password/).fill("typed-password")) },
+    "Delete password": { ...ofUser, open: () => press("Delete password") },
+    "Add ACL": { create: ofUser.create, path: ofUser.path, open: (name) => press("Add ACL").then(() => dialog.getByLabel("Name", { exact: true }).fill(name)), state: acls },
+    "Remove ACL": {
+      create: (name) => api("POST", `${CLUSTER}/acls`, acl(name)),
+      path: ofUser.path,
+      open: (name) => press(`Remove: READ topic ${name}`),
+      state: acls,
+      remove: (name) => api("DELETE", `${CLUSTER}/acls?${new URLSearchParams(acl(name))}`),
+    },
+    "Create API key": { create: ofUser.create, path: ofUser.path, open: () => press("New API key"), state: keys },
+    "Revoke API key": {
+      create: (name) => api("POST", `${CLUSTER}/api-keys`, { user_name: name }),
+      path: ofUser.path,
+      open: () => press("Revoke"),
+      state: keys,
+      remove: async (name) => api("DELETE", `${CLUSTER}/api-keys/${(await keys(name))[0]}`),
+    },
+    "Pause connector": {
+      create: (name) => connectors.set(name, "RUNNING") && until("the connector", async () => JSON.stringify(await read("/ui/v1/connectors")).includes(name)),
+      path: (name) => `/connectors?cluster=0&connector=${name}`,
+      open: () => press("Pause"),
+      state: (name) => connectors.get(name),
+      remove: (name) => connectors.delete(name),
+    },
+    "Broker setting": {
+      create: () => setting(`${CLUSTER}/broker-`, "num.partitions", "3"),
+      path: () => "/settings?q=num.partitions",
+      isCached: true,
+      open: () => edit("num.partitions", "4"),
+      state: () => read(`${CLUSTER}/brokers/${one}/configs/num.partitions`, ({ value }) => value),
+      change: () => setting(`${CLUSTER}/broker-`, "num.partitions", "2"),
+      remove: () => setting(`${CLUSTER}/broker-`, "num.partitions", null),
+    },
+    "Reassign partitions": {
+      ...ofTopic,
+      create: (name) => createOn(name, [one]),
+      path: (name) => `/reassign?topic=${name}`,
+      open: () => page.getByLabel("Replication factor").fill("2").then(() => press("Apply plan")),
+      change: (name) => moved(name, [other]),
+    },
+    "Rebalance leaders": { ...ofTopic, create: unbalanced, path: () => "/brokers", open: () => press("Rebalance leaders"), change: (name) => unbalanced(`${name}-more`), isChangeElsewhere: true },
+    "Cancel reassignment": {
+      ...ofTopic,
+      // The throttle keeps the new replica from catching up.
+      create: async (name) => {
+        await setting(`${CLUSTER}/broker-`, "leader.replication.throttled.rate", "1");
+        await createOn(name, [one], { configs: [{ name: "leader.replication.throttled.replicas", value: "*" }] });
+        for (let count = 0; count < 4; count += 1) await api("POST", `/topics/${name}/records`, "x".repeat(900_000));
+        await move(name, [other]);
+      },
+      path: () => "/reassign",
+      open: (name) => press(`Cancel ${name}-0`),
+      state: (name) => read(`${CLUSTER}/topics/-/partitions/-/reassignment`, ({ data }) => data.filter((each) => each.topic_name === name).map((each) => each.removing_replicas)),
+      change: (name) => move(name, [one, other]),
+    },
+    "Drain broker": {
+      create: () => drain("DELETE"),
+      path: () => `/brokers/${other}`,
+      open: () => press("Drain"),
+      state: () => read("/ui/v1/nodes", ({ brokers }) => brokers[other].state),
+      change: () => drain("POST"),
+    },
+  };
+}

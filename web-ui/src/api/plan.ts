@@ -1,0 +1,43 @@
+// Destructive requests are previewed with a dry run, and then applied with its plan id (docs/reference/admin-api.md).
+import type { Change } from "./admin";
+import { getJson, send } from "./http";
+import type { Problem } from "./types";
+
+export interface Planned {
+  plan_id: string;
+}
+
+export interface Plan<Target = Record<string, unknown>> extends Planned {
+  targets: Target[];
+}
+
+export interface PartitionTarget {
+  topic_name: string;
+  topic_id: string;
+  partition_id: number;
+  /** Why the controller rejects the change of this partition. */
+  error: string | null;
+}
+
+export const PLAN_CHANGED = 40_901;
+
+/** Earlier releases ignore `dry_run` and apply the request. They also return 404 for this alias. */
+const LOCAL = "/v3/clusters/local";
+const CLUSTER = /^\/v3\/clusters\/[^/]+/;
+
+const withParameter = (path: string, parameter: string) => `${path}${path.includes("?") ? "&" : "?"}${parameter}`;
+
+export async function dryRun<P extends Planned>({ method, path, body }: Change): Promise<P> {
+  if (!CLUSTER.test(path)) await getJson(LOCAL);
+  return send<P>(method, withParameter(path.replace(CLUSTER, LOCAL), "dry_run=true"), body);
+}
+
+/** The request that applies exactly this plan, or fails because its target has changed. */
+export const applying = (change: Change, plan: Planned): Change => ({ ...change, path: withParameter(change.path, `plan_id=${plan.plan_id}`) });
+
+export const targetChanged = (detail: string): Problem => ({ title: "Target changed", status: 409, error_code: PLAN_CHANGED, detail });
+
+/** Why a plan is not for the topic that the page shows; null if it is. */
+export function recreated(topic: { name: string; id: string }, plan: Plan<{ topic_id?: unknown }>): string | null {
+  return plan.targets.every((target) => target.topic_id === topic.id) ? null : `Topic ${topic.name} was deleted and recreated. Close this dialog, and check the new topic.`;
+}

@@ -1,0 +1,132 @@
+import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { type ReactNode, useEffect, useId, useRef } from "react";
+import { asCurl, carryOut, type Change } from "../api/admin";
+import { gatewayAddress } from "../api/gateway";
+import { applying, dryRun, type Plan, PLAN_CHANGED, type Planned, targetChanged } from "../api/plan";
+import { useAction } from "../api/useAction";
+import { useSettled } from "../app/useSettled";
+import type { ShellCommand } from "../format/shell";
+import { Button, Code } from "./Controls";
+import { Dialog, useClosedByNavigation } from "./Dialog";
+import styles from "./Dialog.module.css";
+import { Loading, ProblemNote } from "./Panel";
+import { failureOf } from "./Pending";
+
+/** Given directly, or computed from the plan, which is undefined until the dry run returns. */
+type FromPlan<P, T> = T | ((plan: P | undefined) => T);
+
+interface ConfirmProps<P extends Planned> {
+  title: string;
+  onClose: () => void;
+  /** The request to send; null while it is incomplete. */
+  change: Change | null;
+  /** For a dialog that displays its plan: the request that applies it, or null if it changes nothing. */
+  apply?: (plan: P) => Change | null;
+  /** Why the plan is not what the user chose on the page; null if it is. */
+  mismatch?: (plan: P) => string | null;
+  /** False until the user has typed a required confirmation. */
+  isConfirmed?: boolean;
+  /** The equivalent `taffrail` command, if there is one. */
+  command?: FromPlan<P, ShellCommand>;
+  /** What will happen. */
+  children: FromPlan<P, ReactNode>;
+  action: FromPlan<P, string>;
+  isDanger?: boolean;
+  wide?: boolean;
+  /** The request contains a secret, which does not belong on a command line. */
+  isSecret?: boolean;
+  onDone?: (response: unknown) => void;
+}
+
+/** The dry run of a request. It is repeated only when the request changes or the user refreshes it. */
+function usePlan<P extends Planned>(change: Change | null) {
+  const cache = useQueryClient();
+  const body = change?.body instanceof File ? [change.body.name, change.body.lastModified] : change?.body;
+  const request = JSON.stringify([change?.method, change?.path, body]);
+  const options = { queryKey: ["plan", useId(), request], queryFn: () => dryRun<P>(change!), staleTime: Number.POSITIVE_INFINITY, gcTime: 0, retry: false };
+  const isSettled = useSettled(request) === request;
+  const query = useQuery({ ...options, enabled: change?.isPlanned === true && isSettled });
+  return { request, plan: query.data, problem: failureOf(query), whenReady: () => cache.fetchQuery(options), refresh: () => void cache.resetQueries({ queryKey: options.queryKey }) };
+}
+
+/**
+ * Confirms every change. A destructive request is applied with the id of the plan that the dialog obtained, so it fails if
+ * its target changes while the dialog is open. Navigation closes the dialog.
+ */
+export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
+  const { title, onClose, change, apply, mismatch, isConfirmed = true, command, children, action, isDanger = false, wide = false, isSecret = false, onDone } = props;
+  const { request, plan, problem: rejection, whenReady, refresh } = usePlan<P>(change);
+  const hasLeft = useClosedByNavigation(onClose);
+  const isOpen = useRef(true);
+  useEffect(() => {
+    isOpen.current = true;
+    return () => void (isOpen.current = false);
+  }, []);
+
+  const requestFor = (planned: P): Change | null => {
+    const chosen = apply === undefined ? change : apply(planned);
+    return chosen === null ? null : applying(chosen, planned);
+  };
+  const sending = useAction(async () => {
+    let sent = change;
+    if (change?.isPlanned === true) {
+      const planned = plan ?? (await whenReady());
+      // The user cancelled while the dry run was in progress, or the dialog now shows the mismatch.
+      if (!isOpen.current || mismatch?.(planned) != null) return;
+      sent = requestFor(planned);
+    }
+    if (sent === null) return;
+    const response = await carryOut(sent);
+    if (hasLeft()) return;
+    onClose();
+    onDone?.(response);
+  });
+  const { reset, isRunning } = sending;
+  useEffect(() => reset(), [request, reset]);
+
+  const difference = plan === undefined ? null : (mismatch?.(plan) ?? null);
+  const problem = difference === null ? (rejection ?? sending.problem) : targetChanged(difference);
+  const isOutdated = rejection !== null || sending.problem?.error_code === PLAN_CHANGED;
+  const shown = plan === undefined ? (apply === undefined ? change : null) : requestFor(plan);
+  const isBlocked = shown === null || !isConfirmed || isOutdated || difference !== null;
+  const from = <T,>(given: FromPlan<P, T>): T => (typeof given === "function" ? (given as (plan: P | undefined) => T)(plan) : given);
+  return (
+    <Dialog
+      title={title}
+      open
+      onClose={onClose}
+      wide={wide}
+      footer={
+        <>
+          <Button onClick={onClose}>Cancel</Button>
+          <Button data-action data-planned={change?.isPlanned !== true || plan !== undefined} look={isDanger ? "danger" : "primary"} disabled={isBlocked || isRunning} onClick={() => sending.run()}>
+            {isRunning ? "Sending …" : from(action)}
+          </Button>
+        </>
+      }
+    >
+      {from(children)}
+      {apply !== undefined && change !== null && plan === undefined && problem === null && <Loading rows={3} />}
+      {problem !== null && <ProblemNote problem={problem} />}
+      {isOutdated && (
+        <p>
+          <Button
+            onClick={() => {
+              reset();
+              refresh();
+            }}
+          >
+            Check again
+          </Button>
+        </p>
+      )}
+      {shown !== null && isConfirmed && !isSecret && (
+        <details className={styles.typed}>
+          <summary>Command line</summary>
+          <Code text={asCurl(shown, gatewayAddress())} label="as curl" />
+          {command !== undefined && <Code text={from(command)} label="on the command line" />}
+        </details>
+      )}
+    </Dialog>
+  );
+}
