@@ -61,7 +61,7 @@ public final class BrokerLifecycle implements SmartLifecycle {
 
     private AccessImage users() {
         BrokerNode running = node;
-        return running == null ? AccessImage.EMPTY : running.image().access();
+        return running == null ? AccessImage.UNKNOWN : running.image().access();
     }
 
     @Override

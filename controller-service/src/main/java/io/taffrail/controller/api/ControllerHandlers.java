@@ -48,6 +48,7 @@ public final class ControllerHandlers {
                 new AlterUserScramCredentialsHandler(proposer),
                 new AlterClientQuotasHandler(proposer),
                 new ChangeApiKeyHandler(proposer),
+                new ChangeAccessHandler(proposer),
                 new ElectLeadersHandler(proposer),
                 new AlterPartitionReassignmentsHandler(proposer),
                 new ListPartitionReassignmentsHandler(proposer),

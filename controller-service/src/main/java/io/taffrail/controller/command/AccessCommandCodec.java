@@ -2,6 +2,7 @@ package io.taffrail.controller.command;
 
 import io.taffrail.controller.command.ControllerCommand.AccessCommand;
 import io.taffrail.controller.command.ControllerCommand.AddAcls;
+import io.taffrail.controller.command.ControllerCommand.ChangeAccess;
 import io.taffrail.controller.command.ControllerCommand.ChangeApiKey;
 import io.taffrail.controller.command.ControllerCommand.ChangePassword;
 import io.taffrail.controller.command.ControllerCommand.ChangeQuotas;
@@ -12,6 +13,7 @@ import io.taffrail.kernel.access.AclFilter;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.metadata.AccessChangeCodec;
 import io.taffrail.kernel.metadata.AccessCodec;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
@@ -63,6 +65,10 @@ final class AccessCommandCodec {
                             }
                         });
             }
+            case ChangeAccess c -> {
+                out.u8(24);
+                AccessChangeCodec.write(out, c.change());
+            }
             case ChangeApiKey c -> {
                 out.u8(22);
                 out.text(c.id());
@@ -85,6 +91,7 @@ final class AccessCommandCodec {
                 String id = in.text();
                 yield new ChangeApiKey(id, in.bool() ? AccessCodec.readKey(in, id) : null);
             }
+            case 24 -> new ChangeAccess(AccessChangeCodec.read(in));
             default -> null;
         };
     }

@@ -1,5 +1,6 @@
 package io.taffrail.controller.command;
 
+import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.AclFilter;
 import io.taffrail.kernel.access.ApiKey;
@@ -232,6 +233,8 @@ public sealed interface ControllerCommand {
      * @param key null withdraws it
      */
     record ChangeApiKey(String id, @Nullable ApiKey key) implements AccessCommand {}
+
+    record ChangeAccess(AccessChange change) implements AccessCommand {}
 
     /** A partition, as people name it. */
     record PartitionName(String topic, int partition) {}

@@ -10,6 +10,7 @@ import io.taffrail.controller.command.ControllerCommand.AllocateProducerIds;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.AlterPartitions;
 import io.taffrail.controller.command.ControllerCommand.BeginShutdown;
+import io.taffrail.controller.command.ControllerCommand.ChangeAccess;
 import io.taffrail.controller.command.ControllerCommand.ChangeApiKey;
 import io.taffrail.controller.command.ControllerCommand.ChangePassword;
 import io.taffrail.controller.command.ControllerCommand.ChangeQuotas;
@@ -86,8 +87,13 @@ public final class Decider {
             case UpdateFeature c -> FeatureRules.update(image, c);
             case AddAcls c -> AclRules.add(image, c);
             case RemoveAcls c -> AclRules.remove(image, c);
-            case ChangePassword c -> UserRules.changePassword(image, c);
-            case ChangeApiKey c -> UserRules.changeApiKey(image, c, stamp.nowMs());
+            case ChangePassword c ->
+                    AccountRules.afterPasswordChange(
+                            image, c.user(), UserRules.changePassword(image, c), stamp.nowMs());
+            case ChangeApiKey c ->
+                    AccountRules.revokingDerivedKeys(
+                            image, UserRules.changeApiKey(image, c, stamp.nowMs()));
+            case ChangeAccess c -> AccountRules.change(image, c.change(), stamp.nowMs());
             case ChangeQuotas c -> QuotaRules.change(image, c);
         };
     }

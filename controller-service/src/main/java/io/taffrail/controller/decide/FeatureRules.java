@@ -6,6 +6,7 @@ import io.taffrail.controller.command.CommandReply.Refused;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AccessCommand;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
+import io.taffrail.controller.command.ControllerCommand.ChangeAccess;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.ReportReplicas;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
@@ -118,6 +119,15 @@ public final class FeatureRules {
                     RULES, command.level(), DrainRules.draining(image));
         }
         var events = new ArrayList<MetadataEvent>();
+        if (command.level() < RulesLevels.ACCOUNTS) {
+            if (image.access().accounts().values().stream()
+                    .anyMatch(each -> !each.groups().isEmpty())) {
+                return refuse(
+                        "user groups are not supported below %s %d: remove their members first",
+                        RULES, RulesLevels.ACCOUNTS);
+            }
+            events.addAll(AccountRules.withdrawn(image.access()));
+        }
         if (command.level() < AgreedSettings.LEVEL) {
             Optional<Refused> inTheWay = AgreedSettings.inTheWay(image);
             if (inTheWay.isPresent()) {
@@ -147,6 +157,9 @@ public final class FeatureRules {
     private static short levelNeeded(ControllerCommand command) {
         if (command instanceof ReportReplicas) {
             return RulesLevels.REPLICA_REPORTS;
+        }
+        if (command instanceof ChangeAccess) {
+            return RulesLevels.ACCOUNTS;
         }
         if (command instanceof AccessCommand) {
             return AgreedSettings.LEVEL;

@@ -86,7 +86,10 @@ final class UserRules {
         if (key == null) {
             return isPresent
                     ? changed(new ApiKeyChanged(command.id(), null))
-                    : refuse(Rejection.RESOURCE_NOT_FOUND, "there is no API key %s", command.id());
+                    : refuse(
+                            Rejection.RESOURCE_NOT_FOUND,
+                            "API key %s does not exist",
+                            command.id());
         }
         if (isPresent) {
             return refuse(
@@ -111,7 +114,10 @@ final class UserRules {
                                 key.user(),
                                 key.secretHash(),
                                 nowMs,
-                                key.expiresMs())));
+                                key.expiresMs(),
+                                key.label(),
+                                key.origin(),
+                                0)));
     }
 
     private static Decision<MetadataEvent, CommandReply> changed(MetadataEvent event) {

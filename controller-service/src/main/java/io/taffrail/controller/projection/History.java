@@ -1,19 +1,12 @@
 package io.taffrail.controller.projection;
 
-import io.taffrail.kernel.access.Acl;
-import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.LogReport;
 import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.AccessEvent;
-import io.taffrail.kernel.metadata.MetadataEvent.AclAdded;
-import io.taffrail.kernel.metadata.MetadataEvent.AclRemoved;
-import io.taffrail.kernel.metadata.MetadataEvent.ApiKeyChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.ClusterCreated;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
-import io.taffrail.kernel.metadata.MetadataEvent.CredentialChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeFenced;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
@@ -23,7 +16,6 @@ import io.taffrail.kernel.metadata.MetadataEvent.NodeUnregistered;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionsAdded;
 import io.taffrail.kernel.metadata.MetadataEvent.ProducerIdsAllocated;
-import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.RecoveryRestored;
 import io.taffrail.kernel.metadata.MetadataEvent.ReplicaReported;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
@@ -55,6 +47,10 @@ final class History {
         MetadataImage image = before;
         for (MetadataEvent event : entry.events()) {
             Told told = told(event, image);
+            image = image.evolve(event, entry.index());
+            if (told == null) {
+                continue;
+            }
             history.add(
                     new HistoryEvent(
                             HistoryEvent.id(entry.index(), history.size()),
@@ -69,12 +65,11 @@ final class History {
                             told.reason(),
                             json(told.before()),
                             json(told.after())));
-            image = image.evolve(event, entry.index());
         }
         return history;
     }
 
-    private record Told(
+    record Told(
             String kind,
             String resourceType,
             String resourceName,
@@ -84,7 +79,7 @@ final class History {
             @Nullable Map<String, ?> before,
             @Nullable Map<String, ?> after) {}
 
-    private static Told told(MetadataEvent event, MetadataImage image) {
+    private static @Nullable Told told(MetadataEvent event, MetadataImage image) {
         return switch (event) {
             case ClusterCreated e ->
                     new Told(
@@ -144,7 +139,7 @@ final class History {
                             null,
                             Map.of("level", image.featureLevel(e.feature())),
                             Map.of("level", e.level()));
-            case AccessEvent e -> access(e, image);
+            case AccessEvent e -> AccessHistory.told(e, image);
             case ReplicaReported e -> {
                 String topic = Objects.requireNonNull(image.topic(e.topicId())).name();
                 var facts = new LinkedHashMap<String, Object>();
@@ -226,69 +221,6 @@ final class History {
                 null,
                 before == null ? null : Map.of(event.key(), before),
                 after == null ? null : Map.of(event.key(), after));
-    }
-
-    /** Without anything that a password or a key could be guessed from. */
-    private static Told access(AccessEvent event, MetadataImage image) {
-        return switch (event) {
-            case AclAdded e -> acl("ACL_ADDED", e.acl(), null, facts(e.acl()));
-            case AclRemoved e -> acl("ACL_REMOVED", e.acl(), facts(e.acl()), null);
-            case CredentialChanged e -> {
-                ScramCredential before = image.access().credentials(e.user()).get(e.mechanism());
-                yield user("PASSWORD_CHANGED", e.user(), facts(before), facts(e.credential()));
-            }
-            case QuotaChanged e -> {
-                Map<String, Double> own = image.access().quotas().get(e.entity());
-                yield user(
-                        "QUOTA_CHANGED",
-                        e.entity().toString(),
-                        fact(e.key(), own == null ? null : own.get(e.key())),
-                        fact(e.key(), e.value()));
-            }
-            case ApiKeyChanged e ->
-                    user(
-                            "API_KEY_CHANGED",
-                            e.key() == null ? e.id() : e.key().user(),
-                            fact(
-                                    "key",
-                                    image.access().apiKeys().containsKey(e.id()) ? e.id() : null),
-                            fact("key", e.key() == null ? null : e.id()));
-        };
-    }
-
-    private static Told user(
-            String kind,
-            String name,
-            @Nullable Map<String, ?> before,
-            @Nullable Map<String, ?> after) {
-        return new Told(kind, "USER", name, null, null, null, before, after);
-    }
-
-    private static Told acl(
-            String kind, Acl acl, @Nullable Map<String, ?> before, @Nullable Map<String, ?> after) {
-        boolean isTopic = acl.resource().kind() == ResourceKind.TOPIC;
-        String topic = isTopic && !acl.resource().isPrefix() ? acl.resource().name() : null;
-        return new Told(kind, "ACL", acl.principal().toString(), topic, null, null, before, after);
-    }
-
-    private static Map<String, ?> facts(Acl acl) {
-        var facts = new LinkedHashMap<String, Object>();
-        facts.put("resourceType", acl.resource().kind().name());
-        facts.put("resourceName", acl.resource().name());
-        facts.put("patternType", acl.resource().isPrefix() ? "PREFIXED" : "LITERAL");
-        facts.put("principal", acl.principal().toString());
-        facts.put("host", acl.host());
-        facts.put("operation", acl.operation().name());
-        facts.put("permission", acl.isAllowed() ? "ALLOW" : "DENY");
-        return facts;
-    }
-
-    private static @Nullable Map<String, ?> facts(@Nullable ScramCredential credential) {
-        return credential == null ? null : Map.of("mechanism", credential.mechanism());
-    }
-
-    private static @Nullable Map<String, ?> fact(String name, @Nullable Object value) {
-        return value == null ? null : Map.of(name, value);
     }
 
     private static Told topic(

@@ -8,6 +8,7 @@ import io.taffrail.controller.command.ControllerCommand.AllocateProducerIds;
 import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
 import io.taffrail.controller.command.ControllerCommand.AlterPartitions;
 import io.taffrail.controller.command.ControllerCommand.BeginShutdown;
+import io.taffrail.controller.command.ControllerCommand.ChangeAccess;
 import io.taffrail.controller.command.ControllerCommand.ChangeApiKey;
 import io.taffrail.controller.command.ControllerCommand.ChangePassword;
 import io.taffrail.controller.command.ControllerCommand.ChangeQuotas;
@@ -30,10 +31,18 @@ import io.taffrail.controller.command.ControllerCommand.RemoveAcls;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
 import io.taffrail.controller.command.ControllerCommand.UnregisterNode;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
+import io.taffrail.kernel.access.AccessChange.Audit;
+import io.taffrail.kernel.access.AccessChange.CreateKey;
+import io.taffrail.kernel.access.AccessChange.CreateTokenSecret;
+import io.taffrail.kernel.access.AccessChange.DeleteUser;
+import io.taffrail.kernel.access.AccessChange.KeyUsed;
+import io.taffrail.kernel.access.AccessChange.SetMembership;
+import io.taffrail.kernel.access.AccessChange.SignOut;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.AclFilter;
 import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.access.ResourceKind;
@@ -49,6 +58,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -155,7 +165,30 @@ class CommandCodecTest {
                                     new QuotaEdit("producer_byte_rate", 1024.0),
                                     new QuotaEdit("consumer_byte_rate", null))),
                     new ChangeApiKey("k1", new ApiKey("k1", "alice", "aGFzaA==", 5, ApiKey.NEVER)),
-                    new ChangeApiKey("k1", null));
+                    new ChangeApiKey("k1", null),
+                    new ChangeAccess(
+                            new CreateKey(
+                                    new ApiKey(
+                                            "k2",
+                                            "alice",
+                                            "aGFzaA==",
+                                            5,
+                                            9,
+                                            "ci",
+                                            Origin.external(3, Set.of("a", "b")).withSession("s"),
+                                            7))),
+                    new ChangeAccess(new KeyUsed("k2")),
+                    new ChangeAccess(new DeleteUser("alice", true)),
+                    new ChangeAccess(new SetMembership("payments", "alice", true)),
+                    new ChangeAccess(new SignOut("alice", "s", 9)),
+                    new ChangeAccess(new CreateTokenSecret("c2VjcmV0")),
+                    new ChangeAccess(
+                            new Audit(
+                                    "RECORDS_DELETED",
+                                    "TOPIC",
+                                    "orders",
+                                    "orders",
+                                    Map.of("before", "0=5"))));
 
     @Test
     void everyCommandComesBackAsItWas() {

@@ -8,6 +8,7 @@ import io.taffrail.controller.command.CommandReply.AclsRemoved;
 import io.taffrail.controller.command.CommandReply.Refused;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.AddAcls;
+import io.taffrail.controller.command.ControllerCommand.ChangeAccess;
 import io.taffrail.controller.command.ControllerCommand.ChangeApiKey;
 import io.taffrail.controller.command.ControllerCommand.ChangePassword;
 import io.taffrail.controller.command.ControllerCommand.ChangeQuotas;
@@ -15,18 +16,28 @@ import io.taffrail.controller.command.ControllerCommand.CredentialEdit;
 import io.taffrail.controller.command.ControllerCommand.QuotaEdit;
 import io.taffrail.controller.command.ControllerCommand.RemoveAcls;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
+import io.taffrail.kernel.access.AccessChange.CreateKey;
+import io.taffrail.kernel.access.AccessChange.CreateTokenSecret;
+import io.taffrail.kernel.access.AccessChange.DeleteUser;
+import io.taffrail.kernel.access.AccessChange.KeyUsed;
+import io.taffrail.kernel.access.AccessChange.SetMembership;
+import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.AclFilter;
 import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.ResourcePattern;
 import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ImageCodec;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -156,6 +167,77 @@ class AccessCommandsTest {
                         new ChangeApiKey("k1", null))) {
             assertThat(given.refusal(command)).isEqualTo(Rejection.UNSUPPORTED_VERSION);
         }
+    }
+
+    private CommandReply key(String id, String user, Origin origin) {
+        return given.when(
+                new ChangeAccess(
+                        new CreateKey(
+                                new ApiKey(id, user, "aGFzaA==", 0, ApiKey.NEVER)
+                                        .with("label", origin))));
+    }
+
+    private Origin ofKey(String id) {
+        return Origin.apiKey(given.image.access().apiKeys().get(id));
+    }
+
+    @Test
+    void revokingAnOriginRevokesAllKeysDerivedFromItAndNoOthers() {
+        given.when(password("alice", "SCRAM-SHA-256", 4096));
+        Origin password = Origin.password(given.image.access(), "alice");
+        key("service", "alice", Origin.NONE);
+        key("z-own", "alice", password);
+        key("y-child", "alice", ofKey("z-own"));
+        key("x-grandchild", "alice", ofKey("y-child"));
+        key("of-service", "alice", ofKey("service"));
+
+        given.when(password("alice", "SCRAM-SHA-512", 4096));
+
+        assertThat(given.image.access().apiKeys()).containsOnlyKeys("service", "of-service");
+        assertThat(message(key("late", "alice", password))).contains("was revoked");
+        given.when(new ChangeApiKey("service", null));
+        assertThat(given.image.access().apiKeys()).isEmpty();
+    }
+
+    @Test
+    void deletingAUserKeepsDenialsAndWhatBelongsToOthers() {
+        Acl allowed = acl("orders", "*");
+        var denied = new Acl(allowed.resource(), allowed.principal(), "*", Operation.WRITE, false);
+        given.when(new AddAcls(List.of(allowed, denied)));
+        given.when(new ChangeAccess(new SetMembership("payments", "alice", true)));
+        key("hers", "alice", Origin.NONE);
+        key("his", "bob", Origin.NONE);
+
+        given.when(new ChangeAccess(new DeleteUser("alice", true)));
+
+        assertThat(given.image.access().acls()).containsExactly(denied);
+        assertThat(given.image.access().apiKeys()).containsOnlyKeys("his");
+        assertThat(given.image.access().account("alice").groups()).isEmpty();
+    }
+
+    @Test
+    void aSnapshotKeepsWhatLevelSixAddsAndLevelFiveHasNoneOfIt() {
+        var lower = new UpdateFeature(FeatureRules.RULES, (short) 5, true);
+        key("k", "alice", Origin.external(1, Set.of("ops")));
+        given.when(new ChangeAccess(new CreateTokenSecret("first")));
+        given.when(new ChangeAccess(new CreateTokenSecret("second")));
+        given.when(new ChangeAccess(new SetMembership("payments", "alice", true)));
+        AccessImage read =
+                ImageCodec.decodeImage(ByteBuffer.wrap(ImageCodec.encode(given.image))).access();
+
+        assertThat(read.apiKeys()).isEqualTo(given.image.access().apiKeys());
+        assertThat(read.account("alice").groups()).containsExactly("payments");
+        assertThat(read.tokenSecret()).isEqualTo("first");
+        assertThat(message(given.when(lower))).contains("remove their members first");
+
+        given.when(new ChangeAccess(new SetMembership("payments", "alice", false)));
+        assertThat(given.when(lower)).isEqualTo(new Accepted());
+        assertThat(given.image.access().apiKeys().values())
+                .singleElement()
+                .matches(key -> key.equals(key.plain()));
+        assertThat(given.image.access().tokenSecret()).isNull();
+        assertThat(given.refusal(new ChangeAccess(new KeyUsed("k"))))
+                .isEqualTo(Rejection.UNSUPPORTED_VERSION);
     }
 
     private static Acl acl(String topic, String host) {

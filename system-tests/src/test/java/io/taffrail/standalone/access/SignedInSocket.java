@@ -28,15 +28,24 @@ final class SignedInSocket implements AutoCloseable {
      * @param user signs in by SASL/PLAIN, with its name and {@code -secret} as its password
      */
     SignedInSocket(String host, int port, String user) throws IOException {
+        this(host, port, "PLAIN", "\0" + user + "\0" + passwordOf(user));
+    }
+
+    /**
+     * @throws IOException if the first message of that mechanism does not authenticate it
+     */
+    SignedInSocket(String host, int port, String mechanism, String message) throws IOException {
         socket = new Socket(host, port);
         socket.setSoTimeout(TIMEOUT_MS);
-        ask(new SaslHandshakeRequestData().setMechanism("PLAIN"), 1);
-        byte[] password = ("\0" + user + "\0" + passwordOf(user)).getBytes(StandardCharsets.UTF_8);
+        ask(new SaslHandshakeRequestData().setMechanism(mechanism), 1);
+        byte[] password = message.getBytes(StandardCharsets.UTF_8);
         var answer =
                 (SaslAuthenticateResponseData)
                         ask(new SaslAuthenticateRequestData().setAuthBytes(password), 2).data();
-        if (answer.errorCode() != 0) {
-            throw new IOException(user + " cannot sign in: " + answer.errorMessage());
+        // OAUTHBEARER reports a rejection as a challenge.
+        if (answer.errorCode() != 0 || answer.authBytes().length > 0) {
+            socket.close();
+            throw new IOException("cannot authenticate: " + answer.errorMessage());
         }
     }
 

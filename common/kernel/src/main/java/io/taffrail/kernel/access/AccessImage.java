@@ -13,23 +13,68 @@ import org.pcollections.TreePVector;
 /** Users' credentials and keys, ACLs and quotas, as the cluster has agreed on them. Immutable. */
 public final class AccessImage {
 
-    public static final AccessImage EMPTY =
-            new AccessImage(TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty());
+    public static final AccessImage EMPTY = empty();
+
+    /** Before a node has the metadata: a credential cannot be called wrong yet. */
+    public static final AccessImage UNKNOWN = empty();
 
     private final TreePMap<ResourcePattern, PVector<Acl>> acls;
     private final TreePMap<String, TreePMap<String, ScramCredential>> credentials;
     private final TreePMap<QuotaEntity, TreePMap<String, Double>> quotas;
     private final TreePMap<String, ApiKey> apiKeys;
+    private final TreePMap<String, Account> accounts;
+    private final @Nullable String tokenSecret;
 
     private AccessImage(
             TreePMap<ResourcePattern, PVector<Acl>> acls,
             TreePMap<String, TreePMap<String, ScramCredential>> credentials,
             TreePMap<QuotaEntity, TreePMap<String, Double>> quotas,
-            TreePMap<String, ApiKey> apiKeys) {
+            TreePMap<String, ApiKey> apiKeys,
+            TreePMap<String, Account> accounts,
+            @Nullable String tokenSecret) {
         this.acls = acls;
         this.credentials = credentials;
         this.quotas = quotas;
         this.apiKeys = apiKeys;
+        this.accounts = accounts;
+        this.tokenSecret = tokenSecret;
+    }
+
+    private static AccessImage empty() {
+        return new AccessImage(
+                TreePMap.empty(),
+                TreePMap.empty(),
+                TreePMap.empty(),
+                TreePMap.empty(),
+                TreePMap.empty(),
+                null);
+    }
+
+    public Map<String, Account> accounts() {
+        return accounts;
+    }
+
+    public Account account(String user) {
+        return accounts.getOrDefault(user, Account.NONE);
+    }
+
+    /** What gateways without a node secret sign tokens with; null until one of them needs it. */
+    public @Nullable String tokenSecret() {
+        return tokenSecret;
+    }
+
+    public AccessImage withAccount(String user, Account account) {
+        return new AccessImage(
+                acls,
+                credentials,
+                quotas,
+                apiKeys,
+                account.equals(Account.NONE) ? accounts.minus(user) : accounts.plus(user, account),
+                tokenSecret);
+    }
+
+    public AccessImage withTokenSecret(@Nullable String secret) {
+        return new AccessImage(acls, credentials, quotas, apiKeys, accounts, secret);
     }
 
     /** Whether there are no users, ACLs, quotas and keys. */
@@ -115,7 +160,7 @@ public final class AccessImage {
     }
 
     private AccessImage withAcls(TreePMap<ResourcePattern, PVector<Acl>> changed) {
-        return new AccessImage(changed, credentials, quotas, apiKeys);
+        return new AccessImage(changed, credentials, quotas, apiKeys, accounts, tokenSecret);
     }
 
     /**
@@ -123,14 +168,25 @@ public final class AccessImage {
      */
     public AccessImage with(String user, String mechanism, @Nullable ScramCredential credential) {
         return new AccessImage(
-                acls, changed(credentials, user, mechanism, credential), quotas, apiKeys);
+                acls,
+                changed(credentials, user, mechanism, credential),
+                quotas,
+                apiKeys,
+                accounts,
+                tokenSecret);
     }
 
     /**
      * @param value null takes it away
      */
     public AccessImage with(QuotaEntity entity, String key, @Nullable Double value) {
-        return new AccessImage(acls, credentials, changed(quotas, entity, key, value), apiKeys);
+        return new AccessImage(
+                acls,
+                credentials,
+                changed(quotas, entity, key, value),
+                apiKeys,
+                accounts,
+                tokenSecret);
     }
 
     /**
@@ -141,7 +197,9 @@ public final class AccessImage {
                 acls,
                 credentials,
                 quotas,
-                key == null ? apiKeys.minus(keyId) : apiKeys.plus(keyId, key));
+                key == null ? apiKeys.minus(keyId) : apiKeys.plus(keyId, key),
+                accounts,
+                tokenSecret);
     }
 
     private static <K extends Comparable<? super K>, V> TreePMap<K, TreePMap<String, V>> changed(

@@ -55,9 +55,10 @@ public final class AccessRules {
         if (acls.isEmpty()) {
             return new Verdict(settings.allowsWithoutAcl(), Verdict.Reason.NO_ACL, acls);
         }
+        Account account = image.account(caller.principal().name());
         var allowing = new ArrayList<Acl>();
         for (Acl acl : acls) {
-            if (acl.isAbout(caller) && acl.decides(operation)) {
+            if (acl.isAbout(caller, account) && acl.decides(operation)) {
                 if (!acl.isAllowed()) {
                     return new Verdict(false, Verdict.Reason.DENIED, List.of(acl));
                 }
@@ -92,12 +93,13 @@ public final class AccessRules {
             if (allows(operation, kind, NO_NAME)) {
                 return true;
             }
+            Account account = image.account(caller.principal().name());
             var allowed = new ArrayList<ResourcePattern>();
             var denied = new ArrayList<ResourcePattern>();
             for (Acl acl : image.acls()) {
                 boolean counts =
                         acl.resource().kind() == kind
-                                && acl.isAbout(caller)
+                                && acl.isAbout(caller, account)
                                 && acl.decides(operation);
                 if (counts) {
                     (acl.isAllowed() ? allowed : denied).add(acl.resource());

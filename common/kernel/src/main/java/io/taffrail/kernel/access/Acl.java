@@ -15,12 +15,16 @@ public record Acl(
         boolean isAllowed) {
 
     /** Whether it says something about this caller, whatever the operation. */
-    boolean isAbout(Caller caller) {
+    boolean isAbout(Caller caller, Account account) {
+        boolean isOfGroup =
+                principal.type().equals(Principal.GROUP)
+                        && (caller.groups().contains(principal.name())
+                                || account.groups().contains(principal.name()));
         boolean isOfCaller =
                 principal.equals(caller.principal())
                         || principal.equals(Principal.EVERYONE)
                                 && caller.principal().type().equals(Principal.USER);
-        return isOfCaller && HostRange.includes(host, caller.host());
+        return (isOfCaller || isOfGroup) && HostRange.includes(host, caller.host());
     }
 
     /**

@@ -1,11 +1,22 @@
 package io.taffrail.kernel.access;
 
+import java.util.Set;
+
 /**
  * Whose request it is, at whatever door it came in.
  *
  * @param host the address that it came from, such as {@code 10.0.0.7}
+ * @param groups those that the caller's token names; {@link Account} has the others
  */
-public record Caller(Principal principal, String host) {
+public record Caller(Principal principal, String host, Set<String> groups) {
+
+    public Caller {
+        groups = Set.copyOf(groups);
+    }
+
+    public Caller(Principal principal, String host) {
+        this(principal, host, Set.of());
+    }
 
     public static Caller anonymous(String host) {
         return new Caller(Principal.ANONYMOUS, host);

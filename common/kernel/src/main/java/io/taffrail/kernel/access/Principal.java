@@ -6,6 +6,7 @@ import java.util.Comparator;
 public record Principal(String type, String name) implements Comparable<Principal> {
 
     public static final String USER = "User";
+    public static final String GROUP = "Group";
 
     /** A client that was not asked who it is. */
     public static final Principal ANONYMOUS = user("ANONYMOUS");

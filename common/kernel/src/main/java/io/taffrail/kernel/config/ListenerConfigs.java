@@ -30,6 +30,7 @@ public final class ListenerConfigs {
     public static final String CONNECTIONS_MAX_REAUTH_MS = "connections.max.reauth.ms";
     public static final String FAILED_AUTHENTICATION_DELAY_MS =
             "connection.failed.authentication.delay.ms";
+    public static final String GROUPS_CLAIM = "sasl.oauthbearer.groups.claim.name";
     public static final String JWKS_ENDPOINT_URL = "sasl.oauthbearer.jwks.endpoint.url";
     public static final String JWKS_ENDPOINT_REFRESH_MS =
             "sasl.oauthbearer.jwks.endpoint.refresh.ms";
@@ -309,6 +310,13 @@ public final class ListenerConfigs {
                 "sub",
                 any(),
                 "The claim that contains the user name.");
+        add(
+                all,
+                GROUPS_CLAIM,
+                STRING,
+                "groups",
+                any(),
+                "The claim that lists the user's groups, for ACLs that name `Group:NAME`. Dots select a nested claim.");
         add(
                 all,
                 "sasl.oauthbearer.scope.claim.name",

@@ -10,11 +10,14 @@ import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.ResourcePattern;
 import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.kernel.metadata.MetadataEvent.AccessEvent;
+import io.taffrail.kernel.metadata.MetadataEvent.AccountChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.AclAdded;
 import io.taffrail.kernel.metadata.MetadataEvent.AclRemoved;
 import io.taffrail.kernel.metadata.MetadataEvent.ApiKeyChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.Audited;
 import io.taffrail.kernel.metadata.MetadataEvent.CredentialChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.TokenSecretChanged;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -53,6 +56,24 @@ public final class AccessCodec {
                     out.fixed64(Double.doubleToLongBits(e.value()));
                 }
             }
+            case AccountChanged e -> {
+                out.u8(25);
+                out.text(e.user());
+                AccessChangeCodec.write(out, e.account());
+            }
+            case TokenSecretChanged e -> {
+                out.u8(26);
+                out.nullableText(e.secret());
+            }
+            case Audited e -> {
+                out.u8(27);
+                AccessChangeCodec.writeAudit(out, e.audit());
+            }
+            case ApiKeyChanged(String _, ApiKey key)
+                    when key != null && !key.equals(key.plain()) -> {
+                out.u8(24);
+                AccessChangeCodec.write(out, key);
+            }
             case ApiKeyChanged e -> {
                 out.u8(21);
                 out.text(e.id());
@@ -83,6 +104,13 @@ public final class AccessCodec {
                 String id = in.text();
                 yield new ApiKeyChanged(id, in.bool() ? readKey(in, id) : null);
             }
+            case 24 -> {
+                ApiKey key = AccessChangeCodec.readKey(in);
+                yield new ApiKeyChanged(key.id(), key);
+            }
+            case 25 -> new AccountChanged(in.text(), AccessChangeCodec.readAccount(in));
+            case 26 -> new TokenSecretChanged(in.nullableText());
+            case 27 -> new Audited(AccessChangeCodec.readAudit(in));
             default ->
                     throw new UnreadableMetadata(
                             "event " + tag + " is not an access control event");
@@ -103,6 +131,10 @@ public final class AccessCodec {
                         values.forEach(
                                 (key, value) -> events.add(new QuotaChanged(entity, key, value))));
         image.apiKeys().forEach((id, key) -> events.add(new ApiKeyChanged(id, key)));
+        image.accounts().forEach((user, account) -> events.add(new AccountChanged(user, account)));
+        if (image.tokenSecret() != null) {
+            events.add(new TokenSecretChanged(image.tokenSecret()));
+        }
         return events;
     }
 

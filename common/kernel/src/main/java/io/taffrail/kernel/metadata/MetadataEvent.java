@@ -1,5 +1,7 @@
 package io.taffrail.kernel.metadata;
 
+import io.taffrail.kernel.access.AccessChange;
+import io.taffrail.kernel.access.Account;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.QuotaEntity;
@@ -123,6 +125,19 @@ public sealed interface MetadataEvent {
      * @param key null when it was withdrawn
      */
     record ApiKeyChanged(String id, @Nullable ApiKey key) implements AccessEvent {}
+
+    record AccountChanged(String user, Account account) implements AccessEvent {}
+
+    record TokenSecretChanged(@Nullable String secret) implements AccessEvent {
+
+        @Override
+        public String toString() {
+            return "TokenSecretChanged";
+        }
+    }
+
+    /** Changes nothing: it exists for the history. */
+    record Audited(AccessChange.Audit audit) implements AccessEvent {}
 
     /** Why a partition changed; shown to people, never decided upon. */
     enum ChangeReason {

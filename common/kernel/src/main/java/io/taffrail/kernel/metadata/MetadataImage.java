@@ -3,9 +3,11 @@ package io.taffrail.kernel.metadata;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.fault.Invariant;
 import io.taffrail.kernel.metadata.MetadataEvent.AccessEvent;
+import io.taffrail.kernel.metadata.MetadataEvent.AccountChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.AclAdded;
 import io.taffrail.kernel.metadata.MetadataEvent.AclRemoved;
 import io.taffrail.kernel.metadata.MetadataEvent.ApiKeyChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.Audited;
 import io.taffrail.kernel.metadata.MetadataEvent.ClusterCreated;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.CredentialChanged;
@@ -14,6 +16,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.NodeEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ProducerIdsAllocated;
 import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.RecoveryEvent;
+import io.taffrail.kernel.metadata.MetadataEvent.TokenSecretChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicDeleted;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicEvent;
 import java.util.Collection;
@@ -162,7 +165,7 @@ public final class MetadataImage {
 
     /** Users, ACLs and quotas. */
     public AccessImage access() {
-        return access;
+        return access == AccessImage.EMPTY && clusterId().isEmpty() ? AccessImage.UNKNOWN : access;
     }
 
     public RecoveryImage recovery() {
@@ -253,6 +256,9 @@ public final class MetadataImage {
             case CredentialChanged e -> access.with(e.user(), e.mechanism(), e.credential());
             case QuotaChanged e -> access.with(e.entity(), e.key(), e.value());
             case ApiKeyChanged e -> access.with(e.id(), e.key());
+            case AccountChanged e -> access.withAccount(e.user(), e.account());
+            case TokenSecretChanged e -> access.withTokenSecret(e.secret());
+            case Audited _ -> access;
         };
     }
 

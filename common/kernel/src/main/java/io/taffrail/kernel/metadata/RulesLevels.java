@@ -53,6 +53,9 @@ public record RulesLevels(short min, short max) {
     /** From this level on, controllers can validate deletions, reassignments and elections. */
     public static final short VALIDATE_ONLY = 6;
 
+    /** From this level on, keys record their origin, and users have groups and an audit trail. */
+    public static final short ACCOUNTS = 6;
+
     public boolean include(short level) {
         return level >= min && level <= max;
     }

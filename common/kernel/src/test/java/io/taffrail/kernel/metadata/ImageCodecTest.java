@@ -3,9 +3,12 @@ package io.taffrail.kernel.metadata;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.kernel.access.AccessChange.Audit;
+import io.taffrail.kernel.access.Account;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.access.ResourceKind;
@@ -34,7 +37,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -290,6 +295,13 @@ class ImageCodecTest {
                 new QuotaChanged(QUOTA, "producer_byte_rate", null),
                 new ApiKeyChanged("k1", KEY),
                 new ApiKeyChanged("k1", null),
+                new ApiKeyChanged(
+                        "k1", KEY.with("ci", Origin.external(3, Set.of("a", "b"))).usedAt(7)),
+                new MetadataEvent.AccountChanged(
+                        "alice", new Account(Set.of("payments"), 4, Map.of("s", 9L))),
+                new MetadataEvent.TokenSecretChanged("c2VjcmV0"),
+                new MetadataEvent.Audited(
+                        new Audit("GROUP_DELETED", "GROUP", "billing", null, Map.of())),
                 new MetadataEvent.ReplicaReported(
                         new UUID(3, 4),
                         2,

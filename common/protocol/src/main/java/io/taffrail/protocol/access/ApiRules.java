@@ -165,6 +165,7 @@ final class ApiRules {
         rules.put(ApiCatalog.GROUP_REBALANCES, clusterOrClose(DESCRIBE));
         rules.put(ApiCatalog.PARTITION_STANDING, OwnRules::partitionStanding);
         rules.put(ApiCatalog.CHANGE_API_KEY, OwnRules::changeApiKey);
+        rules.put(ApiCatalog.CHANGE_ACCESS, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.APPEND_IF, OwnRules::appendIf);
         rules.put(ApiCatalog.STRAY_LOGS, OwnRules::strayLogs);
         return Map.copyOf(rules.byKey);

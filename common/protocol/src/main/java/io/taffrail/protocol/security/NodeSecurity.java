@@ -155,7 +155,10 @@ public final class NodeSecurity implements AutoCloseable {
             mechanisms.put(
                     name,
                     switch (name) {
-                        case SignedTokens.MECHANISM -> new SignedTokens(settings, listener)::begin;
+                        case JwtValidator.MECHANISM -> {
+                            var validator = new JwtValidator(settings, listener);
+                            yield () -> SignedTokens.begin(validator, users, clock);
+                        }
                         case PasswordLookup.PLAIN -> {
                             Map<String, String> own = PlainUsers.of(settings, listener);
                             yield () -> PasswordLookup.begin(name, users, passwords, own);

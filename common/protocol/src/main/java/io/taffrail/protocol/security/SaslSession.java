@@ -29,6 +29,20 @@ public final class SaslSession {
     public record Refused(String message) implements Step {}
 
     /**
+     * The credential cannot be checked now. Clients retry after a disconnect, but not a rejection.
+     */
+    public record Undecided(String reason) implements Step {}
+
+    static final class NotKnownYet extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        NotKnownYet(String reason) {
+            super(reason);
+        }
+    }
+
+    /**
      * @param conclusion asked once, when the server is convinced
      */
     SaslSession(String mechanism, SaslServer server, Supplier<SignedIn> conclusion) {
@@ -46,6 +60,8 @@ public final class SaslSession {
             byte[] answer = server.evaluateResponse(token);
             byte[] sent = answer == null ? new byte[0] : answer;
             return server.isComplete() ? new Done(sent, conclusion.get()) : new GoesOn(sent);
+        } catch (NotKnownYet e) {
+            return new Undecided(String.valueOf(e.getMessage()));
         } catch (SaslAuthenticationException e) {
             return new Refused(String.valueOf(e.getMessage()));
         } catch (SaslException | RuntimeException e) {

@@ -14,9 +14,11 @@ import io.taffrail.protocol.security.SaslSession.Done;
 import io.taffrail.protocol.security.SaslSession.GoesOn;
 import io.taffrail.protocol.security.SaslSession.Refused;
 import io.taffrail.protocol.security.SaslSession.Step;
+import io.taffrail.protocol.security.SaslSession.Undecided;
 import io.taffrail.protocol.security.SignedIn;
 import io.taffrail.protocol.wire.Api;
 import java.io.IOException;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
@@ -118,7 +120,7 @@ final class SignIn {
         try {
             Principal principal = asked.certified(session);
             if (principal != null) {
-                become(principal);
+                become(principal, Set.of());
             }
         } catch (IOException e) {
             onRefused(
@@ -185,6 +187,7 @@ final class SignIn {
                 token,
                 step -> {
                     switch (step) {
+                        case Undecided why -> connection.refuse(why.reason());
                         case GoesOn more -> exchange.respond(response.setAuthBytes(more.token()));
                         case Done done -> {
                             response.setAuthBytes(done.token());
@@ -233,6 +236,7 @@ final class SignIn {
                 token,
                 step -> {
                     switch (step) {
+                        case Undecided why -> connection.refuse(why.reason());
                         case GoesOn more -> connection.sendBare(more.token());
                         case Done done -> connection.sendBare(done.token());
                         case Refused _ -> connection.end();
@@ -249,7 +253,11 @@ final class SignIn {
         try {
             asked.work()
                     .execute(() -> {
-                        Step step = underWay.take(token);
+                        boolean isKnown = asked.users() != AccessImage.UNKNOWN;
+                        Step step =
+                                isKnown || underWay.mechanism().equals(NodeSecret.MECHANISM)
+                                        ? underWay.take(token)
+                                        : new Undecided("this node has not loaded the users yet");
                         connection.onLoop(() -> onStep(underWay, step, answer));
                     });
         } catch (RejectedExecutionException closed) {
@@ -283,13 +291,13 @@ final class SignIn {
         long nowMs = clock.nowMs();
         long sessionMs = asked.sessionMsMax(underWay.mechanism());
         untilMs = sessionMs > 0 ? Math.min(now.untilMs(), nowMs + sessionMs) : now.untilMs();
-        become(now.principal());
+        become(now.principal(), now.groups());
         connection.takeAll();
         return done;
     }
 
-    private void become(Principal principal) {
-        access.become(new Caller(principal, access.caller().host()));
+    private void become(Principal principal, Set<String> groups) {
+        access.become(new Caller(principal, access.caller().host(), groups));
     }
 
     /** As clients are told; 0 for as long as they are connected. */

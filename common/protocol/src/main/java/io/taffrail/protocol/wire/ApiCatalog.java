@@ -54,6 +54,9 @@ public final class ApiCatalog {
     /** Lists, adopts and removes the logs that a broker has set aside. */
     public static final short STRAY_LOGS = 20_012;
 
+    /** Derived API keys, group memberships, revocations and audit entries. */
+    public static final short CHANGE_ACCESS = 20_013;
+
     private static final Map<Short, Api> BY_KEY = catalogue();
 
     private ApiCatalog() {}
@@ -141,6 +144,12 @@ public final class ApiCatalog {
                 ReportReplicasRequest::new,
                 ReportReplicasResponse::new);
         add(apis, STRAY_LOGS, "StrayLogs", StrayLogsRequest::new, StrayLogsResponse::new);
+        add(
+                apis,
+                CHANGE_ACCESS,
+                "ChangeAccess",
+                ChangeAccessRequest::new,
+                ChangeApiKeyResponse::new);
         return Map.copyOf(apis);
     }
 

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.config.ListenerSettings;
+import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.security.SaslSession.Done;
 import io.taffrail.protocol.security.SaslSession.GoesOn;
 import io.taffrail.protocol.security.SaslSession.Refused;
@@ -48,7 +50,7 @@ class SignedTokensTest {
 
     @Test
     void aTokenOfTheIssuerNamesItsUserAndEndsWithItself() throws Exception {
-        SignedTokens tokens = tokens(inFile());
+        JwtValidator tokens = tokens(inFile());
         JwtClaims claims = claims("alice");
 
         var done = (Done) send(tokens, signed(claims, key));
@@ -61,7 +63,7 @@ class SignedTokensTest {
     void aTokenThatSomebodyElseSignedOrThatIsForOthersIsRefused() throws Exception {
         Map<String, String> settings = inFile();
         settings.put("sasl.oauthbearer.expected.audience", "kafka");
-        SignedTokens tokens = tokens(settings);
+        JwtValidator tokens = tokens(settings);
         JwtClaims claims = claims("alice");
 
         assertRefused(tokens, signed(claims, key));
@@ -85,7 +87,7 @@ class SignedTokensTest {
                 });
         issuer.start();
         try {
-            SignedTokens tokens =
+            JwtValidator tokens =
                     tokens(
                             Map.of(
                                     "sasl.oauthbearer.jwks.endpoint.url",
@@ -117,8 +119,8 @@ class SignedTokensTest {
         return settings;
     }
 
-    private static SignedTokens tokens(Map<String, String> settings) {
-        return new SignedTokens(new ListenerSettings(settings), "KAFKA");
+    private static JwtValidator tokens(Map<String, String> settings) {
+        return new JwtValidator(new ListenerSettings(settings), "KAFKA");
     }
 
     private static JwtClaims claims(String user) {
@@ -139,15 +141,16 @@ class SignedTokensTest {
     }
 
     /** As RFC 7628 has it. */
-    private static Step send(SignedTokens tokens, String token) {
+    private static Step send(JwtValidator tokens, String token) {
         String message = "n,,\u0001auth=Bearer " + token + "\u0001\u0001";
-        return tokens.begin().take(message.getBytes(StandardCharsets.UTF_8));
+        return SignedTokens.begin(tokens, () -> AccessImage.EMPTY, Clock.system())
+                .take(message.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The client is told the reason first, and has to confirm it. */
-    private static void assertRefused(SignedTokens tokens, String token) {
+    private static void assertRefused(JwtValidator tokens, String token) {
         String message = "n,,\u0001auth=Bearer " + token + "\u0001\u0001";
-        SaslSession session = tokens.begin();
+        SaslSession session = SignedTokens.begin(tokens, () -> AccessImage.EMPTY, Clock.system());
         var reason = (GoesOn) session.take(message.getBytes(StandardCharsets.UTF_8));
         assertThat(new String(reason.token(), StandardCharsets.UTF_8)).contains("invalid_token");
         assertThat(session.take(new byte[] {1})).isInstanceOf(Refused.class);

@@ -14,6 +14,7 @@ import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.rest.EndpointAliases;
 import io.taffrail.gateway.rest.RecordsDescription;
 import io.taffrail.gateway.rest.v2.BrokersController;
+import io.taffrail.gateway.rest.v3.AccountController;
 import io.taffrail.gateway.rest.v3.AclsController;
 import io.taffrail.gateway.rest.v3.ApiKeysController;
 import io.taffrail.gateway.rest.v3.BrokerConfigsController;
@@ -45,7 +46,9 @@ import io.taffrail.gateway.rest.v3.TopicImports;
 import io.taffrail.gateway.rest.v3.TopicsController;
 import io.taffrail.gateway.rest.v3.TransactionsController;
 import io.taffrail.gateway.rest.v3.UnknownPaths;
+import io.taffrail.gateway.rest.v3.UserGroupsController;
 import io.taffrail.gateway.rest.v3.UsersController;
+import io.taffrail.protocol.security.Passwords;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -90,9 +93,15 @@ import org.springframework.web.servlet.handler.MappedInterceptor;
     TopicDefinitionsController.class,
     TopicsController.class,
     TransactionsController.class,
+    UserGroupsController.class,
     UsersController.class
 })
 class AdministrationConfiguration {
+
+    @Bean
+    AccountController accountController(Cluster cluster, GatewayTime time) {
+        return new AccountController(cluster, new Passwords(time.clock()));
+    }
 
     @Bean
     GroupLags groupLags(ClusterMetadata metadata, PartitionReader reader) {

@@ -13,6 +13,8 @@ import io.taffrail.gateway.app.signin.SignInFilter;
 import io.taffrail.gateway.app.signin.TokensController;
 import io.taffrail.gateway.app.signin.WorkFilter;
 import io.taffrail.gateway.http.ProxyErrors;
+import io.taffrail.gateway.link.Accounts;
+import io.taffrail.gateway.link.ClusterForUsers;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.rest.v3.UnknownPaths;
 import io.taffrail.kernel.config.NodeAccess;
@@ -50,6 +52,7 @@ class SignInConfiguration {
             GatewayProperties properties,
             CallerRights rights,
             ClusterMetadata metadata,
+            ClusterForUsers ports,
             GatewayTime time,
             MeterRegistry meters,
             Environment environment) {
@@ -59,6 +62,7 @@ class SignInConfiguration {
                 Counter.builder("taffrail.http.sign.in.refused")
                         .description("HTTP requests with an invalid password, key or token")
                         .register(meters);
+        var accounts = new Accounts(metadata, ports);
         return new SignIn(
                 properties
                         .signIn()
@@ -66,8 +70,8 @@ class SignInConfiguration {
                                 properties.brokerProperties(),
                                 environment.getProperty(TRANSITION, Boolean.class, false)),
                 rights,
-                () -> metadata.image().access(),
-                ClusterSecret.read(secret),
+                accounts,
+                ClusterSecret.read(secret, accounts),
                 new Passwords(time.clock()),
                 time.clock(),
                 refused);

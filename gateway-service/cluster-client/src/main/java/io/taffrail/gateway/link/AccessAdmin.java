@@ -1,10 +1,12 @@
 package io.taffrail.gateway.link;
 
 import io.taffrail.gateway.link.ClusterAdmin.Done;
+import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.AclFilter;
 import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.KeyText;
+import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.QuotaEntity;
 import java.util.List;
 import java.util.Map;
@@ -62,12 +64,17 @@ public interface AccessAdmin {
     CompletableFuture<Answer<List<ApiKey>>> keys(@Nullable String user);
 
     /**
-     * Makes a key by which programs sign in as that user.
+     * Creates a key with which programs authenticate as that user.
      *
-     * @param expiresMs {@link ApiKey#NEVER}, or when it ends
-     * @return the key, to be shown now: it cannot be told again
+     * @param expiresMs {@link ApiKey#NEVER}, or when it expires
+     * @param origin with the label, stored only from level 6 on
+     * @return the key, which cannot be shown again
      */
-    CompletableFuture<Answer<KeyText>> createKey(String user, long expiresMs);
+    CompletableFuture<Answer<KeyText>> createKey(
+            String user, long expiresMs, String label, Origin origin);
+
+    /** Only for a caller whom the gateway has authorized itself, and given unlimited access. */
+    CompletableFuture<Answer<Done>> change(AccessChange change);
 
     /** Withdraws a key; refused with RESOURCE_NOT_FOUND when there is none of that id. */
     CompletableFuture<Answer<Done>> deleteKey(String id);

@@ -1,23 +1,37 @@
 package io.taffrail.gateway.link;
 
 import io.taffrail.gateway.link.ClusterAdmin.Done;
+import io.taffrail.kernel.access.AccessChange;
+import io.taffrail.kernel.access.AccessChange.Audit;
+import io.taffrail.kernel.access.AccessChange.CreateKey;
+import io.taffrail.kernel.access.AccessChange.CreateTokenSecret;
+import io.taffrail.kernel.access.AccessChange.DeleteUser;
+import io.taffrail.kernel.access.AccessChange.KeyUsed;
+import io.taffrail.kernel.access.AccessChange.SetMembership;
+import io.taffrail.kernel.access.AccessChange.SignOut;
 import io.taffrail.kernel.access.AccessImage;
+import io.taffrail.kernel.access.Account;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.AclFilter;
 import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.KeyText;
+import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataEvent.AccountChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.AclAdded;
 import io.taffrail.kernel.metadata.MetadataEvent.AclRemoved;
 import io.taffrail.kernel.metadata.MetadataEvent.ApiKeyChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.Audited;
 import io.taffrail.kernel.metadata.MetadataEvent.CredentialChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.TokenSecretChanged;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -111,9 +125,11 @@ public final class MemoryAccess implements AccessAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<KeyText>> createKey(String user, long expiresMs) {
+    public CompletableFuture<Answer<KeyText>> createKey(
+            String user, long expiresMs, String label, Origin origin) {
         KeyText text = KeyText.make(random);
-        cluster.apply(new ApiKeyChanged(text.id(), text.kept(user, 0, expiresMs)));
+        cluster.apply(
+                new ApiKeyChanged(text.id(), text.kept(user, 0, expiresMs).with(label, origin)));
         return given(text);
     }
 
@@ -123,6 +139,32 @@ public final class MemoryAccess implements AccessAdmin {
             return refused("there is no key " + id);
         }
         cluster.apply(new ApiKeyChanged(id, null));
+        return given(Done.DONE);
+    }
+
+    /** Without the controller's cascades. */
+    @Override
+    public CompletableFuture<Answer<Done>> change(AccessChange change) {
+        switch (change) {
+            case CreateKey(ApiKey key) -> cluster.apply(new ApiKeyChanged(key.id(), key));
+            case DeleteUser c -> deletePassword(c.user());
+            case SetMembership c ->
+                    cluster.apply(
+                            new AccountChanged(
+                                    c.user(),
+                                    new Account(
+                                            c.isMember() ? Set.of(c.group()) : Set.of(),
+                                            0,
+                                            Map.of())));
+            case SignOut c ->
+                    cluster.apply(
+                            new AccountChanged(
+                                    c.user(),
+                                    new Account(Set.of(), 0, Map.of(c.session(), c.expiresMs()))));
+            case CreateTokenSecret(String secret) -> cluster.apply(new TokenSecretChanged(secret));
+            case Audit audit -> cluster.apply(new Audited(audit));
+            case KeyUsed _ -> {}
+        }
         return given(Done.DONE);
     }
 

@@ -51,7 +51,7 @@ public record RecordFilter(List<Condition> conditions) {
         Condition own =
                 scope.isPrefix()
                         ? new Condition.KeyStartsWith(scope.key())
-                        : new Condition.KeyIs(scope.key());
+                        : new Condition.KeyIsText(scope.key());
         if (asked == null) {
             return new RecordFilter(List.of(own));
         }

@@ -52,6 +52,10 @@ public final class CallerAccess {
         return shown.caller();
     }
 
+    public Credential credential() {
+        return shown.credential();
+    }
+
     /** What the caller's token is good for; null for all that the caller may do. */
     public @Nullable TokenScope scope() {
         return shown.scope();
@@ -68,13 +72,12 @@ public final class CallerAccess {
     public CallerAccess lasting() {
         Shown by = shown;
         return new CallerAccess(
-                rights,
-                new Shown(by.caller(), by.clientId(), new Credential.Lasting(), by.scope()));
+                rights, new Shown(by.caller(), by.clientId(), Credential.LASTING, by.scope()));
     }
 
     /** Whether nothing has been shown where something must be. */
     public boolean isMissing() {
-        return shown.credential() instanceof Credential.Missing;
+        return shown.credential() == Credential.MISSING;
     }
 
     /**
@@ -86,7 +89,7 @@ public final class CallerAccess {
         Shown before = shown;
         Shown after = later.shown;
         boolean isSame =
-                before.caller().equals(after.caller())
+                before.caller().principal().equals(after.caller().principal())
                         && (before.scope() == null
                                 ? after.scope() == null
                                 : after.scope() != null && before.scope().isLike(after.scope()));
@@ -100,7 +103,7 @@ public final class CallerAccess {
     /** What the caller may do now, as long as {@link #end} has nothing to say. */
     public Access now() {
         Shown by = shown;
-        if (by.credential() instanceof Credential.Missing) {
+        if (by.credential() == Credential.MISSING) {
             return new NoAccess(by.caller());
         }
         Access all = rights.now(by.caller());
@@ -116,6 +119,10 @@ public final class CallerAccess {
         return known;
     }
 
+    public AccessRules rules() {
+        return rights.rules();
+    }
+
     /** Whether there are rules at all, and not everybody may do everything. */
     public boolean areAclsOn() {
         return rights.rules().settings().areAclsOn();
@@ -129,11 +136,11 @@ public final class CallerAccess {
         }
         return new Rejected(
                 Rejection.SASL_AUTHENTICATION_FAILED,
-                by.credential() instanceof Credential.Missing
+                by.credential() == Credential.MISSING
                         ? SIGN_IN
                         : "the password, key or token of "
                                 + by.caller().principal()
-                                + " has expired or was replaced: authenticate again");
+                                + " has expired or was revoked: authenticate again");
     }
 
     /** Why the caller may not do that now, or null. */

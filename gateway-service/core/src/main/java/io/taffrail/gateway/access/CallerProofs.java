@@ -1,6 +1,5 @@
 package io.taffrail.gateway.access;
 
-import io.taffrail.kernel.access.Caller;
 import org.jspecify.annotations.Nullable;
 
 /** By these, another gateway knows whose request this one passes on to it. */
@@ -8,5 +7,5 @@ import org.jspecify.annotations.Nullable;
 public interface CallerProofs {
 
     /** A token for one request; null when the client's own credentials have to do. */
-    @Nullable String of(Caller caller);
+    @Nullable String of(CallerAccess caller);
 }

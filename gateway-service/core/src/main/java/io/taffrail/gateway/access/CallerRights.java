@@ -55,7 +55,7 @@ public final class CallerRights {
 
     /** For a caller that no one asks who it is. */
     public CallerAccess anonymous(String host) {
-        return of(Caller.anonymous(host), new Credential.Lasting(), null);
+        return of(Caller.anonymous(host), Credential.LASTING, null);
     }
 
     /**

@@ -2,59 +2,53 @@ package io.taffrail.gateway.access;
 
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.ApiKey;
-import io.taffrail.kernel.access.ScramCredential;
-import java.util.Map;
+import io.taffrail.kernel.access.Origin;
+import org.jspecify.annotations.Nullable;
 
-/** By what a caller has proved who it is. It can end while a stream or a socket is open. */
-public sealed interface Credential {
+/** What a caller has authenticated with. It can end while a stream or a socket is open. */
+public final class Credential {
 
-    /** Whether the caller could still sign in with it. */
-    boolean holds(AccessImage users, long nowMs);
+    /** Nothing was sent where authentication is required. */
+    public static final Credential MISSING = new Credential("", Origin.NONE, Long.MIN_VALUE);
 
-    /** Nothing was shown where something must be. */
-    record Missing() implements Credential {
-        @Override
-        public boolean holds(AccessImage users, long nowMs) {
-            return false;
-        }
-    }
+    /** Authentication is not required. */
+    public static final Credential LASTING = new Credential("", Origin.NONE, ApiKey.NEVER);
 
-    /** No one was asked, or what was shown has no end that this node knows, as a certificate. */
-    record Lasting() implements Credential {
-        @Override
-        public boolean holds(AccessImage users, long nowMs) {
-            return true;
-        }
-    }
+    private final String user;
+    private final Origin origin;
+    private final long expiresMs;
+
+    // Streams check before each round, and a password's fingerprint takes a hash.
+    private volatile @Nullable AccessImage checkedWith;
 
     /**
-     * A password, which ends when the user gets another one.
-     *
-     * @param scram the user's credentials at the time when the password was right
-     * @param expiresMs when the session ends; {@link ApiKey#NEVER} without one
+     * @param origin revoking it ends this credential and all that are derived from it
      */
-    record Password(String user, Map<String, ScramCredential> scram, long expiresMs)
-            implements Credential {
-        @Override
-        public boolean holds(AccessImage users, long nowMs) {
-            Map<String, ScramCredential> present = users.credentials(user);
-            return nowMs < expiresMs && (present == scram || present.equals(scram));
-        }
+    public Credential(String user, Origin origin, long expiresMs) {
+        this.user = user;
+        this.origin = origin;
+        this.expiresMs = expiresMs;
     }
 
-    /** An API key, which ends at its time or when it is deleted. */
-    record Key(ApiKey key) implements Credential {
-        @Override
-        public boolean holds(AccessImage users, long nowMs) {
-            return nowMs < key.expiresMs() && key.equals(users.apiKeys().get(key.id()));
-        }
+    public Origin origin() {
+        return origin;
     }
 
-    /** A token, which ends at its time. */
-    record Token(long expiresMs) implements Credential {
-        @Override
-        public boolean holds(AccessImage users, long nowMs) {
-            return nowMs < expiresMs;
+    public long expiresMs() {
+        return expiresMs;
+    }
+
+    /** Whether the caller could still authenticate with it. */
+    public boolean holds(AccessImage users, long nowMs) {
+        if (nowMs >= expiresMs) {
+            return false;
         }
+        if (checkedWith != users) {
+            if (!origin.holds(users, user)) {
+                return false;
+            }
+            checkedWith = users;
+        }
+        return true;
     }
 }

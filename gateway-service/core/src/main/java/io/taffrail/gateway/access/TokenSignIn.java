@@ -1,17 +1,13 @@
 package io.taffrail.gateway.access;
 
-import org.jspecify.annotations.Nullable;
+import io.taffrail.gateway.link.Answer;
 
-/**
- * Recognizes the user who sends a token or a key in a frame, since browsers set no headers for it.
- */
+/** Authenticates a token or key that arrives in a frame, since browsers cannot set its header. */
 @FunctionalInterface
 public interface TokenSignIn {
 
     /**
-     * Null for a token that is not right.
-     *
      * @param host the address that the socket comes from
      */
-    @Nullable CallerAccess of(String token, String host);
+    Answer<CallerAccess> of(String token, String host);
 }

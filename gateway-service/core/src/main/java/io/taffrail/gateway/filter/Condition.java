@@ -6,6 +6,9 @@ public sealed interface Condition {
     /** The key is exactly this text, or this whole number. */
     record KeyIs(String key) implements Condition {}
 
+    /** The key is exactly this text, and not a number that is spelled the same. */
+    record KeyIsText(String key) implements Condition {}
+
     /** The key begins with this text. */
     record KeyStartsWith(String prefix) implements Condition {}
 

@@ -99,6 +99,7 @@ public final class RecordMatcher {
             // One of several forms, of which the others may lack it.
             case KeyIs is when KeyBytes.of(is.key()).size() > 1 -> List.of();
             case KeyIs is -> List.of(is.key());
+            case Condition.KeyIsText is -> List.of(is.key());
             case KeyStartsWith starts -> List.of(starts.prefix());
             case HeaderIs is -> List.of(is.name(), is.value());
             case ValueAt at when at.operator() == Operator.EQUAL -> List.of(at.operand());
@@ -116,6 +117,10 @@ public final class RecordMatcher {
                     ByteBuffer key = keys.text(record.key());
                     return key != null && forms.contains(key);
                 };
+            }
+            case Condition.KeyIsText is -> {
+                ByteBuffer wanted = utf8(is.key());
+                yield record -> wanted.equals(keys.text(record.key()));
             }
             case KeyStartsWith starts -> {
                 ByteBuffer prefix = utf8(starts.prefix());

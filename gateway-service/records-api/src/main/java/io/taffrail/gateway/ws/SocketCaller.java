@@ -3,6 +3,7 @@ package io.taffrail.gateway.ws;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.link.Answer;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.runtime.Clock;
 import org.jspecify.annotations.Nullable;
@@ -36,11 +37,14 @@ final class SocketCaller {
 
     /** Takes over what the client shows; gives the answer. */
     JsonBytes show(Command.Authenticate command) {
-        CallerAccess shown = services.signIn().of(command.token(), caller.caller().host());
-        if (shown == null) {
-            return ServerFrames.error(
-                    command.id(), Problem.unauthorized("the token is invalid or expired"));
-        }
+        return switch (services.signIn().of(command.token(), caller.caller().host())) {
+            case Answer.Refused<CallerAccess> refused ->
+                    ServerFrames.error(command.id(), Problem.of(refused.rejected()));
+            case Answer.Given<CallerAccess> given -> renew(command, given.value());
+        };
+    }
+
+    private JsonBytes renew(Command.Authenticate command, CallerAccess shown) {
         return caller.renew(shown)
                 ? ServerFrames.done("authenticated", command.id())
                 : ServerFrames.error(

@@ -55,7 +55,18 @@ final class AccessResources {
             String id,
             @JsonProperty("user_name") String userName,
             @Nullable String key,
-            @JsonProperty("expires_at") @Nullable String expiresAt) {}
+            @JsonProperty("expires_at") @Nullable String expiresAt,
+            String label,
+            @JsonProperty("created_at") String createdAt,
+            @JsonProperty("last_used_at") @Nullable String lastUsedAt,
+            @JsonProperty("derived_from") @Nullable String derivedFrom) {}
+
+    /** A group whose members are managed here. ACLs name it as {@code Group:NAME}. */
+    record UserGroup(
+            String kind,
+            @JsonProperty("cluster_id") String clusterId,
+            @JsonProperty("group_name") String groupName,
+            List<String> members) {}
 
     /**
      * How much a user may use, under Kafka's names.

@@ -2,17 +2,24 @@ package io.taffrail.gateway.rest.v3;
 
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.access.Credential;
 import io.taffrail.gateway.http.PlanRequest;
+import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.rest.v3.AccessResources.ApiKey;
 import io.taffrail.gateway.rest.v3.Resources.Listing;
+import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.access.KeyText;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.Principal;
+import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.plan.Plan;
 import io.taffrail.plan.Times;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
 import org.springframework.http.ResponseEntity;
@@ -55,14 +62,7 @@ public final class ApiKeysController {
                 "KafkaApiKeyList",
                 addresses.list("api-keys"),
                 cluster.answer(cluster.accessAdmin().keys(user)).stream()
-                        .map(key ->
-                                resource(
-                                        addresses,
-                                        clusterId,
-                                        key.id(),
-                                        key.user(),
-                                        null,
-                                        key.expiresMs()))
+                        .map(key -> resource(addresses, clusterId, key, null))
                         .toList());
     }
 
@@ -75,19 +75,47 @@ public final class ApiKeysController {
         cluster.image(clusterId);
         String user = asked.userName() == null ? self() : asked.userName();
         long expiresMs = expiry(asked.expiresAt());
-        KeyText made = cluster.answer(cluster.accessAdmin().createKey(user, expiresMs));
+        String label = asked.label() == null ? "" : asked.label();
+        KeyText made = cluster.answer(create(user, expiresMs, label));
         cluster.awaitShown(image -> image.access().apiKeys().containsKey(made.id()));
-        ApiKey key =
-                resource(
-                        Addresses.of(request, clusterId),
-                        clusterId,
-                        made.id(),
-                        user,
-                        made.text(),
-                        expiresMs);
+        var stored = cluster.image().access().apiKeys().get(made.id());
+        if (stored == null) {
+            throw Cluster.notFound(
+                    404, "API key " + made.id() + " was revoked right after its creation.");
+        }
+        ApiKey key = resource(Addresses.of(request, clusterId), clusterId, stored, made.text());
         return ResponseEntity.created(URI.create(key.metadata().self()))
                 .cacheControl(CacheControl.noStore())
                 .body(key);
+    }
+
+    /** A user's own key is derived from the credential of the request; another user's is not. */
+    private CompletableFuture<Answer<KeyText>> create(String user, long expiresMs, String label) {
+        Caller caller = cluster.caller().caller();
+        Credential parent = cluster.caller().credential();
+        Origin origin = parent.origin();
+        long endMs = Math.min(expiresMs, parent.expiresMs());
+        if (!caller.principal().equals(Principal.user(user))
+                || caller.principal().equals(Principal.ANONYMOUS)) {
+            cluster.require(
+                    Operation.CREATE_TOKENS, ResourceKind.USER, Principal.user(user).toString());
+            origin = Origin.NONE;
+            endMs = expiresMs;
+        } else if (origin.kind() == Origin.Kind.PASSWORD) {
+            // A login with a password stands for that password.
+            origin = origin.withSession("");
+            endMs = expiresMs;
+        }
+        if (!cluster.accounts().isSupported()) {
+            if (!label.isEmpty()
+                    || origin.kind() == Origin.Kind.API_KEY
+                    || !origin.groups().isEmpty()) {
+                throw Cluster.invalid(
+                        "Labels, and keys created with another key or with a token that has groups, require taffrail.rules level 6. Raise the level, or authenticate with a password.");
+            }
+            origin = Origin.NONE;
+        }
+        return cluster.accounts().as(caller).createKey(user, endMs, label, origin);
     }
 
     private String self() {
@@ -133,17 +161,24 @@ public final class ApiKeysController {
     private static ApiKey resource(
             Addresses addresses,
             String clusterId,
-            String id,
-            String user,
-            @Nullable String text,
-            long expiresMs) {
+            io.taffrail.kernel.access.ApiKey key,
+            @Nullable String text) {
         return new ApiKey(
                 "KafkaApiKey",
-                addresses.apiKey(id),
+                addresses.apiKey(key.id()),
                 clusterId,
-                id,
-                user,
+                key.id(),
+                key.user(),
                 text,
-                expiresMs == NEVER ? null : Instant.ofEpochMilli(expiresMs).toString());
+                key.expiresMs() == NEVER ? null : Instant.ofEpochMilli(key.expiresMs()).toString(),
+                key.label(),
+                Instant.ofEpochMilli(key.createdMs()).toString(),
+                key.lastUsedMs() == 0 ? null : Instant.ofEpochMilli(key.lastUsedMs()).toString(),
+                switch (key.origin().kind()) {
+                    case NONE -> null;
+                    case PASSWORD -> "password";
+                    case API_KEY -> "api_key:" + key.origin().reference();
+                    case EXTERNAL -> "external";
+                });
     }
 }

@@ -6,6 +6,7 @@ import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.link.AccessAdmin;
+import io.taffrail.gateway.link.Accounts;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerProbe;
 import io.taffrail.gateway.link.ClusterAdmin;
@@ -88,6 +89,10 @@ public final class Cluster {
 
     AccessAdmin accessAdmin() {
         return ports.accessAdmin(caller().now());
+    }
+
+    Accounts accounts() {
+        return new Accounts(metadata, ports);
     }
 
     BrokerProbe brokers() {

@@ -155,7 +155,19 @@ final class Requests {
      */
     record NewApiKey(
             @JsonProperty("user_name") @Nullable String userName,
-            @JsonProperty("expires_at") @Nullable String expiresAt) {}
+            @JsonProperty("expires_at") @Nullable String expiresAt,
+            @Nullable String label) {}
+
+    /** A change of the caller's own password. */
+    record OwnPassword(
+            @JsonProperty("current_password") @Nullable String currentPassword,
+            @Nullable String password) {
+
+        @Override
+        public String toString() {
+            return "OwnPassword";
+        }
+    }
 
     /** Quotas of a user, a client id, both together, or an address. */
     record QuotaChange(

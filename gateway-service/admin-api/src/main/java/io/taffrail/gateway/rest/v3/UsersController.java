@@ -1,18 +1,30 @@
 package io.taffrail.gateway.rest.v3;
 
+import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.http.PlanRequest;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.link.Accounts;
 import io.taffrail.gateway.rest.v3.AccessResources.User;
 import io.taffrail.gateway.rest.v3.Resources.Listing;
+import io.taffrail.kernel.access.AccessChange;
+import io.taffrail.kernel.access.AccessImage;
+import io.taffrail.kernel.access.Caller;
+import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -51,47 +63,101 @@ public final class UsersController {
     ResponseEntity<Void> put(
             @PathVariable("cluster") String clusterId,
             @PathVariable("user") String user,
+            @Parameter(
+                            description =
+                                    "With *, an existing user is not overwritten: the response is 412.")
+                    @RequestHeader(name = HttpHeaders.IF_NONE_MATCH, required = false)
+                    @Nullable String ifNoneMatch,
             @RequestBody Requests.NewPassword asked) {
         cluster.image(clusterId);
         String password = asked.password();
         if (password == null || password.isEmpty()) {
             throw Cluster.invalid("The field password is required and must not be empty.");
         }
+        Map<String, ScramCredential> before = cluster.image().access().credentials(user);
+        if (ifNoneMatch != null && !ifNoneMatch.strip().equals("*")) {
+            throw Cluster.invalid(
+                    "If-None-Match " + ifNoneMatch + " is not supported here. Use *.");
+        }
+        if (ifNoneMatch != null && !before.isEmpty()) {
+            throw new ProblemException(
+                    new Problem(
+                            412,
+                            412,
+                            "precondition-failed",
+                            "User exists",
+                            "User " + user + " already exists. Change the password instead.",
+                            false));
+        }
         PlanRequest.ofThread().confirm(() -> plan("set_password", user));
         cluster.carryOut(
                 cluster.accessAdmin().setPassword(user, password),
-                image -> !image.access().credentials(user).isEmpty());
+                image -> !image.access().credentials(user).equals(before));
         return ResponseEntity.noContent().build();
     }
 
-    /** Takes the password away. ACLs, API keys and quotas of that name stay. */
+    /**
+     * Deletes the user's password, API keys, group memberships and allowing ACLs, and revokes the
+     * user's tokens and logins. It also works for a user of an external issuer.
+     */
     @DeleteMapping("/{user}")
     ResponseEntity<Void> delete(
-            @PathVariable("cluster") String clusterId, @PathVariable("user") String user) {
-        cluster.image(clusterId);
-        PlanRequest.ofThread()
-                .confirm(() -> {
-                    if (cluster.image().access().credentials(user).isEmpty()) {
-                        throw Cluster.notFound(404, "User " + user + " does not exist.");
-                    }
-                    return plan("delete_user", user);
-                });
-        cluster.carryOut(
-                cluster.accessAdmin().deletePassword(user),
-                image -> image.access().credentials(user).isEmpty());
+            HttpServletRequest request,
+            @PathVariable("cluster") String clusterId,
+            @PathVariable("user") String user) {
+        AccessImage access = cluster.image(clusterId).access();
+        var removal = UserRemoval.of(access, cluster.caller().rules(), user);
+        boolean isForced = PlanRequest.flag(request, "force");
+        if (removal.isEmpty() && !isForced) {
+            throw Cluster.notFound(
+                    404,
+                    "User "
+                            + user
+                            + " has no password, API key, group or ACL. To revoke an external user's tokens anyway, add force=true.");
+        }
+        if (removal.isLastAdministrator() && !isForced) {
+            throw new ProblemException(
+                    new Problem(
+                            409,
+                            409,
+                            "conflict",
+                            "Last administrator",
+                            "User "
+                                    + user
+                                    + " is the only administrator with a password. Add another one first, or add force=true.",
+                            false));
+        }
+        PlanRequest.ofThread().confirm(() -> removal.plan(salts(user)));
+        Accounts accounts = cluster.accounts();
+        Caller caller = cluster.caller().caller();
+        if (accounts.isSupported()) {
+            long deletedMs = access.account(user).deletedMs();
+            cluster.carryOut(
+                    accounts.change(
+                            caller, new AccessChange.DeleteUser(user, removal.removesAcls())),
+                    image ->
+                            image.access().account(user).deletedMs() != deletedMs
+                                    && image.access().credentials(user).isEmpty());
+        } else {
+            removal.steps(accounts.as(caller)).forEach(step -> cluster.carryOut(step.get()));
+            cluster.awaitShown(image -> image.access().credentials(user).isEmpty());
+        }
         return ResponseEntity.noContent().build();
     }
 
-    /** Each password has its own salt, which reveals a user that was changed or recreated. */
     private Plan plan(String operation, String user) {
-        List<String> salts =
-                cluster.image().access().credentials(user).values().stream()
-                        .map(credential -> credential.salt())
-                        .sorted()
-                        .toList();
+        List<String> salts = salts(user);
         return new Plan(
                 operation,
                 List.of(Plan.target("user_name", user, "exists", !salts.isEmpty())),
                 salts.toString());
+    }
+
+    /** Each password has its own salt, which reveals a user that was changed or recreated. */
+    private List<String> salts(String user) {
+        return cluster.image().access().credentials(user).values().stream()
+                .map(ScramCredential::salt)
+                .sorted()
+                .toList();
     }
 }

@@ -55,7 +55,8 @@ public final class DestructiveRoutes extends HttpFilter {
             DELETE /contexts/{context}
             DELETE /v3/clusters/{cluster}/acls resource_type resource_name pattern_type principal host operation permission
             PUT    /v3/clusters/{cluster}/users/{user}
-            DELETE /v3/clusters/{cluster}/users/{user}
+            DELETE /v3/clusters/{cluster}/users/{user} force
+            DELETE /v3/clusters/{cluster}/user-groups/{group}/members/{user}
             DELETE /v3/clusters/{cluster}/api-keys/{id}
             POST   /v3/clusters/{cluster}/quotas:alter
             DELETE /v3/clusters/{cluster}/brokers/{broker}

@@ -102,6 +102,10 @@ public final class RouteTable {
             GET    /v3/clusters/{cluster}/users                          DESCRIBE CLUSTER
             PUT    /v3/clusters/{cluster}/users/{user}                   ALTER CLUSTER
             DELETE /v3/clusters/{cluster}/users/{user}                   ALTER CLUSTER
+            GET    /v3/clusters/{cluster}/user-groups                    DESCRIBE CLUSTER
+            PUT    /v3/clusters/{cluster}/user-groups/{group}/members/{user} ALTER CLUSTER
+            DELETE /v3/clusters/{cluster}/user-groups/{group}/members/{user} ALTER CLUSTER
+            POST   /v3/clusters/{cluster}/account/password               user
             GET    /v3/clusters/{cluster}/api-keys                       listed CREATE_TOKENS USER
             POST   /v3/clusters/{cluster}/api-keys                       user
             DELETE /v3/clusters/{cluster}/api-keys/{id}                  user

@@ -58,7 +58,7 @@ final class CallerFilter extends HttpFilter {
             refusals.offer(request, response);
             go(request, response, chain, strangers.apply(host));
         } else if (isOpen.test(request)) {
-            var nobody = rights.of(Caller.anonymous(host), new Credential.Missing(), null);
+            var nobody = rights.of(Caller.anonymous(host), Credential.MISSING, null);
             go(request, response, chain, nobody);
         } else {
             refusals.commence(

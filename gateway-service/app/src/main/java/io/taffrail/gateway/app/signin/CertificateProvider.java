@@ -1,7 +1,10 @@
 package io.taffrail.gateway.app.signin;
 
-import io.taffrail.gateway.access.Credential;
+import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.Origin;
+import io.taffrail.kernel.runtime.Clock;
 import java.security.cert.X509Certificate;
+import java.util.Set;
 import org.springframework.security.authentication.AuthenticationProvider;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.core.Authentication;
@@ -13,17 +16,23 @@ final class CertificateProvider implements AuthenticationProvider {
     /** For a certificate that no rule has a name for. */
     static final String NOBODY = "";
 
+    private final Clock clock;
+
+    CertificateProvider(Clock clock) {
+        this.clock = clock;
+    }
+
     @Override
     public Authentication authenticate(Authentication shown) {
         if (shown.getName().equals(NOBODY)) {
             throw new BadCredentialsException(
                     "no rule in ssl.principal.mapping.rules matches the certificate");
         }
-        Credential credential =
+        long expiresMs =
                 shown.getCredentials() instanceof X509Certificate certificate
-                        ? new Credential.Token(certificate.getNotAfter().getTime())
-                        : new Credential.Lasting();
-        return new SignedIn(shown.getName(), credential);
+                        ? certificate.getNotAfter().getTime()
+                        : ApiKey.NEVER;
+        return new SignedIn(shown.getName(), Origin.external(clock.nowMs(), Set.of()), expiresMs);
     }
 
     @Override

@@ -1,11 +1,17 @@
 package io.taffrail.gateway.app.signin;
 
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.link.Accounts;
+import io.taffrail.kernel.access.AccessChange;
+import io.taffrail.kernel.access.Caller;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.Objects;
 import javax.crypto.KDF;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.HKDFParameterSpec;
@@ -22,30 +28,36 @@ public final class ClusterSecret {
 
     private static final int BYTES = 32;
 
-    private final byte[] secret;
-    private final boolean isShared;
+    private final @Nullable String ofFile;
+    private final Accounts accounts;
+    private final String own;
 
-    private ClusterSecret(byte[] secret, boolean isShared) {
-        this.secret = secret;
-        this.isShared = isShared;
+    private ClusterSecret(@Nullable String ofFile, Accounts accounts) {
+        this.ofFile = ofFile;
+        this.accounts = accounts;
+        this.own = random();
+    }
+
+    private static String random() {
+        byte[] bytes = new byte[BYTES];
+        new SecureRandom().nextBytes(bytes);
+        return Base64.getEncoder().encodeToString(bytes);
     }
 
     /**
-     * @param file null for a gateway that shares nothing: what it signs ends with it
+     * @param file without one, the secret is in the metadata, or below level 6 in this process only
      * @throws IllegalArgumentException naming a file that cannot be used
      */
-    public static ClusterSecret read(@Nullable Path file) {
+    public static ClusterSecret read(@Nullable Path file, Accounts accounts) {
         if (file == null) {
-            byte[] own = new byte[BYTES];
-            new SecureRandom().nextBytes(own);
-            return new ClusterSecret(own, false);
+            return new ClusterSecret(null, accounts);
         }
         try {
             String text = Files.readString(file, StandardCharsets.UTF_8).strip();
             if (text.isEmpty()) {
                 throw new IllegalArgumentException(SETTING + " " + file + " is empty");
             }
-            return new ClusterSecret(text.getBytes(StandardCharsets.UTF_8), true);
+            return new ClusterSecret(text, accounts);
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     SETTING + " " + file + " cannot be read: " + e.getMessage(), e);
@@ -53,18 +65,38 @@ public final class ClusterSecret {
     }
 
     /** Whether other gateways accept what this one signs, and this one after its next start. */
-    public boolean isShared() {
-        return isShared;
+    boolean isShared() {
+        return ofFile != null || accounts.isSupported();
+    }
+
+    String forReading() {
+        return ofFile != null
+                ? ofFile
+                : Objects.requireNonNullElse(accounts.users().tokenSecret(), own);
+    }
+
+    /** Creates the cluster's secret if it has none yet. */
+    String forSigning() {
+        boolean isMissing =
+                ofFile == null && accounts.users().tokenSecret() == null && accounts.isSupported();
+        if (isMissing
+                && !accounts.changeAndAwait(
+                        Caller.anonymous(""),
+                        new AccessChange.CreateTokenSecret(random()),
+                        users -> users.tokenSecret() != null)) {
+            throw new ProblemException(new CannotCheckYet("no controller is available").problem());
+        }
+        return forReading();
     }
 
     /** A key for HMAC-SHA-256. */
-    SecretKey key(String use) {
+    static SecretKey key(String secret, String use) {
         try {
             return KDF.getInstance("HKDF-SHA256")
                     .deriveKey(
                             "HmacSHA256",
                             HKDFParameterSpec.ofExtract()
-                                    .addIKM(secret)
+                                    .addIKM(secret.getBytes(StandardCharsets.UTF_8))
                                     .thenExpand(use.getBytes(StandardCharsets.UTF_8), BYTES));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JVM does not support key derivation", e);

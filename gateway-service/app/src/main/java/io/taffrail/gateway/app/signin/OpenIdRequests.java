@@ -1,5 +1,6 @@
 package io.taffrail.gateway.app.signin;
 
+import io.taffrail.gateway.origin.ClientAddress;
 import io.taffrail.kernel.runtime.Clock;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
@@ -76,7 +77,7 @@ final class OpenIdRequests implements AuthorizationRequestRepository<OAuth2Autho
                         .httpOnly(true)
                         .secure(SessionCookies.isEncrypted(request))
                         .sameSite("Lax")
-                        .path(PATH)
+                        .path(ClientAddress.prefix(request) + PATH)
                         .maxAge(age)
                         .build();
         response.addHeader(HttpHeaders.SET_COOKIE, cookie.toString());
@@ -87,7 +88,7 @@ final class OpenIdRequests implements AuthorizationRequestRepository<OAuth2Autho
             HttpServletRequest request) {
         Cookie cookie = WebUtils.getCookie(request, NAME);
         SignedTokens.Said kept = cookie == null ? null : tokens.read(cookie.getValue());
-        if (kept == null) {
+        if (kept == null || kept.endMs() <= clock.nowMs()) {
             return null;
         }
         return OAuth2AuthorizationRequest.authorizationCode()

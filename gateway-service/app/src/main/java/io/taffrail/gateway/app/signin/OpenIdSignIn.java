@@ -1,21 +1,28 @@
 package io.taffrail.gateway.app.signin;
 
 import io.taffrail.gateway.app.signin.SignInSettings.OpenIdClient;
+import io.taffrail.gateway.origin.ClientAddress;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.security.authentication.ProviderManager;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.oauth2.client.OAuth2AuthorizedClient;
 import org.springframework.security.oauth2.client.endpoint.RestClientAuthorizationCodeTokenResponseClient;
 import org.springframework.security.oauth2.client.oidc.authentication.OidcAuthorizationCodeAuthenticationProvider;
+import org.springframework.security.oauth2.client.oidc.authentication.OidcIdTokenDecoderFactory;
+import org.springframework.security.oauth2.client.oidc.authentication.OidcIdTokenValidator;
+import org.springframework.security.oauth2.client.oidc.userinfo.OidcUserRequest;
 import org.springframework.security.oauth2.client.oidc.userinfo.OidcUserService;
 import org.springframework.security.oauth2.client.registration.ClientRegistration;
 import org.springframework.security.oauth2.client.registration.ClientRegistrationRepository;
@@ -23,8 +30,19 @@ import org.springframework.security.oauth2.client.registration.ClientRegistratio
 import org.springframework.security.oauth2.client.web.DefaultOAuth2AuthorizationRequestResolver;
 import org.springframework.security.oauth2.client.web.OAuth2AuthorizationRequestCustomizers;
 import org.springframework.security.oauth2.client.web.OAuth2AuthorizationRequestRedirectFilter;
+import org.springframework.security.oauth2.client.web.OAuth2AuthorizationRequestResolver;
 import org.springframework.security.oauth2.client.web.OAuth2AuthorizedClientRepository;
 import org.springframework.security.oauth2.client.web.OAuth2LoginAuthenticationFilter;
+import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
+import org.springframework.security.oauth2.core.OAuth2Error;
+import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationRequest;
+import org.springframework.security.oauth2.core.oidc.user.DefaultOidcUser;
+import org.springframework.security.oauth2.core.oidc.user.OidcUser;
+import org.springframework.security.oauth2.jose.jws.SignatureAlgorithm;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.JwtValidators;
+import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
+import org.springframework.web.client.RestTemplate;
 
 /**
  * People sign in at a provider of OpenID Connect. The dashboard sends them to {@code
@@ -39,6 +57,8 @@ final class OpenIdSignIn {
 
     /** From where a browser comes back to, so that it holds below any path of a proxy. */
     private static final String DASHBOARD = "../../../";
+
+    private static final Duration KEYS_TIMEOUT = Duration.ofSeconds(3);
 
     private final OpenIdClient client;
     private volatile @Nullable ClientRegistration registration;
@@ -63,7 +83,6 @@ final class OpenIdSignIn {
                             .clientSecret(client.clientSecret())
                             .redirectUri("{baseUrl}" + BACK + "{registrationId}")
                             .scope("openid", "profile", "email")
-                            .userNameAttributeName(client.userClaim())
                             .build();
             registration = known;
         }
@@ -74,27 +93,81 @@ final class OpenIdSignIn {
         var resolver = new DefaultOAuth2AuthorizationRequestResolver(clients, START);
         resolver.setAuthorizationRequestCustomizer(
                 OAuth2AuthorizationRequestCustomizers.withPkce());
-        var filter = new OAuth2AuthorizationRequestRedirectFilter(resolver);
+        var filter = new OAuth2AuthorizationRequestRedirectFilter(new BehindProxy(resolver));
         filter.setAuthorizationRequestRepository(requests);
         filter.setAuthenticationFailureHandler(OpenIdSignIn::refuse);
         return filter;
     }
 
-    private static Filter comeBack(
+    private Filter comeBack(
             ClientRegistrationRepository clients,
             SessionCookies sessions,
             OpenIdRequests requests) {
         var filter = new OAuth2LoginAuthenticationFilter(clients, new NoClients(), BACK + "*");
-        filter.setAuthenticationManager(
-                new ProviderManager(
-                        new OidcAuthorizationCodeAuthenticationProvider(
-                                new RestClientAuthorizationCodeTokenResponseClient(),
-                                new OidcUserService())));
+        var provider =
+                new OidcAuthorizationCodeAuthenticationProvider(
+                        new RestClientAuthorizationCodeTokenResponseClient(), this::user);
+        provider.setJwtDecoderFactory(OpenIdSignIn::idTokens);
+        filter.setAuthenticationManager(new ProviderManager(provider));
         filter.setAuthorizationRequestRepository(requests);
         filter.setSecurityContextRepository(sessions);
         filter.setAuthenticationSuccessHandler((_, response, _) -> redirect(response, DASHBOARD));
         filter.setAuthenticationFailureHandler(OpenIdSignIn::refuse);
         return filter;
+    }
+
+    /** Some providers have the user's name only in the ID token, others only in UserInfo. */
+    private OidcUser user(OidcUserRequest request) {
+        OidcUser user = new OidcUserService().loadUser(request);
+        if (!(user.getClaims().get(client.userClaim()) instanceof String name) || name.isBlank()) {
+            throw new OAuth2AuthenticationException(
+                    new OAuth2Error("missing_user_claim"),
+                    "the provider sent no claim " + client.userClaim());
+        }
+        return new DefaultOidcUser(
+                user.getAuthorities(), user.getIdToken(), user.getUserInfo(), client.userClaim());
+    }
+
+    /** Spring's own decoder waits only half a second for the signing keys. */
+    private static JwtDecoder idTokens(ClientRegistration registration) {
+        var requests = new SimpleClientHttpRequestFactory();
+        requests.setConnectTimeout(KEYS_TIMEOUT);
+        requests.setReadTimeout(KEYS_TIMEOUT);
+        NimbusJwtDecoder decoder =
+                NimbusJwtDecoder.withJwkSetUri(
+                                Objects.requireNonNull(
+                                        registration.getProviderDetails().getJwkSetUri()))
+                        .restOperations(new RestTemplate(requests))
+                        .jwsAlgorithms(all -> all.addAll(List.of(SignatureAlgorithm.values())))
+                        .build();
+        decoder.setJwtValidator(
+                JwtValidators.createDefaultWithValidators(new OidcIdTokenValidator(registration)));
+        decoder.setClaimSetConverter(OidcIdTokenDecoderFactory.createDefaultClaimTypeConverter());
+        return decoder;
+    }
+
+    /** The browser returns to the address that it used, including a proxy's path prefix. */
+    private record BehindProxy(OAuth2AuthorizationRequestResolver direct)
+            implements OAuth2AuthorizationRequestResolver {
+
+        @Override
+        public @Nullable OAuth2AuthorizationRequest resolve(HttpServletRequest request) {
+            return placed(direct.resolve(request), request);
+        }
+
+        @Override
+        public @Nullable OAuth2AuthorizationRequest resolve(HttpServletRequest request, String id) {
+            return placed(direct.resolve(request, id), request);
+        }
+
+        private static @Nullable OAuth2AuthorizationRequest placed(
+                @Nullable OAuth2AuthorizationRequest asked, HttpServletRequest request) {
+            return asked == null
+                    ? null
+                    : OAuth2AuthorizationRequest.from(asked)
+                            .redirectUri(ClientAddress.base(request) + BACK + PROVIDER)
+                            .build();
+        }
     }
 
     private static void refuse(

@@ -1,9 +1,9 @@
 package io.taffrail.gateway.app.signin;
 
-import io.taffrail.gateway.access.Credential;
 import io.taffrail.gateway.access.TokenScope;
 import io.taffrail.gateway.app.signin.SignedTokens.Said;
 import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.Origin;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -34,23 +34,25 @@ final class PageTokens implements AuthenticationProvider {
     /**
      * @param user as whom a page acts
      */
-    String make(String user, TokenScope scope, Instant from, Instant until) {
-        return tokens.sign(claims -> {
-            claims.id(scope.id())
-                    .subject(user)
-                    .issuedAt(from)
-                    .expiresAt(until)
-                    .claim(TOPIC, scope.topic())
-                    .claim(
-                            OPERATIONS,
-                            scope.operations().stream()
-                                    .map(Enum::name)
-                                    .collect(Collectors.joining(" ")))
-                    .claim(RATE, Integer.toString(scope.recordsPerS()));
-            if (scope.key() != null) {
-                claims.claim(scope.isPrefix() ? KEY_PREFIX : KEY, scope.key());
-            }
-        });
+    String make(String user, Origin origin, TokenScope scope, Instant from, Instant until) {
+        return tokens.sign(
+                origin,
+                claims -> {
+                    claims.id(scope.id())
+                            .subject(user)
+                            .issuedAt(from)
+                            .expiresAt(until)
+                            .claim(TOPIC, scope.topic())
+                            .claim(
+                                    OPERATIONS,
+                                    scope.operations().stream()
+                                            .map(Enum::name)
+                                            .collect(Collectors.joining(" ")))
+                            .claim(RATE, Integer.toString(scope.recordsPerS()));
+                    if (scope.key() != null) {
+                        claims.claim(scope.isPrefix() ? KEY_PREFIX : KEY, scope.key());
+                    }
+                });
     }
 
     @Override
@@ -58,7 +60,7 @@ final class PageTokens implements AuthenticationProvider {
         Said said = tokens.read(((BearerTokenAuthenticationToken) shown).getToken());
         return said == null
                 ? null
-                : new SignedIn(said.user(), new Credential.Token(said.endMs()), scope(said));
+                : new SignedIn(said.user(), tokens.credential(said, said.user()), scope(said));
     }
 
     private static TokenScope scope(Said said) {

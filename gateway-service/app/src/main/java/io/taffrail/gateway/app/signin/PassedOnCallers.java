@@ -1,7 +1,7 @@
 package io.taffrail.gateway.app.signin;
 
+import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.CallerProofs;
-import io.taffrail.gateway.access.Credential;
 import io.taffrail.gateway.app.signin.SignedTokens.Said;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.access.Principal;
@@ -33,23 +33,34 @@ final class PassedOnCallers implements AuthenticationProvider, CallerProofs {
     }
 
     @Override
-    public String of(Caller caller) {
+    public String of(CallerAccess access) {
+        Caller caller = access.caller();
         Instant now = Instant.ofEpochMilli(clock.nowMs());
-        return tokens.sign(claims ->
-                claims.subject(caller.principal().toString())
-                        .issuedAt(now)
-                        .expiresAt(now.plus(LASTS))
-                        .claim(HOST, caller.host()));
+        // Tokens count whole seconds, and their end must be after their start.
+        long lastsMs =
+                Math.clamp(
+                        access.credential().expiresMs() - now.toEpochMilli(),
+                        1_000,
+                        LASTS.toMillis());
+        return tokens.sign(
+                access.credential().origin(),
+                claims ->
+                        claims.subject(caller.principal().toString())
+                                .issuedAt(now)
+                                .expiresAt(now.plusMillis(lastsMs))
+                                .claim(HOST, caller.host()));
     }
 
     @Override
     public @Nullable Authentication authenticate(Authentication shown) {
         Said said = tokens.read(((BearerTokenAuthenticationToken) shown).getToken());
-        return said == null
-                ? null
-                : new SignedIn(
-                        new Caller(Principal.parse(said.user()), said.text(HOST)),
-                        new Credential.Token(said.endMs()));
+        if (said == null) {
+            return null;
+        }
+        Principal user = Principal.parse(said.user());
+        return new SignedIn(
+                new Caller(user, said.text(HOST), said.origin().groups()),
+                tokens.credential(said, user.name()));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.taffrail.gateway.app.signin;
 
-import io.taffrail.gateway.access.Credential;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.Origin;
 import io.taffrail.protocol.security.Passwords;
 import java.util.function.Supplier;
 import org.springframework.security.authentication.AuthenticationProvider;
@@ -31,8 +31,7 @@ final class PasswordProvider implements AuthenticationProvider {
         if (!isRight) {
             throw new BadCredentialsException("invalid user name or password");
         }
-        return new SignedIn(
-                user, new Credential.Password(user, present.credentials(user), ApiKey.NEVER));
+        return new SignedIn(user, Origin.password(present, user), ApiKey.NEVER);
     }
 
     @Override

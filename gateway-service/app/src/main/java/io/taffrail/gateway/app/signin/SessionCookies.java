@@ -1,53 +1,58 @@
 package io.taffrail.gateway.app.signin;
 
-import io.taffrail.gateway.access.Credential;
+import io.taffrail.gateway.link.Accounts;
 import io.taffrail.gateway.origin.OriginFilter;
-import io.taffrail.kernel.access.AccessImage;
-import io.taffrail.kernel.access.ScramCredential;
+import io.taffrail.kernel.access.AccessChange;
+import io.taffrail.kernel.access.Caller;
+import io.taffrail.kernel.access.Origin;
+import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.security.JwtValidator;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseCookie;
+import org.springframework.security.authentication.CredentialsExpiredException;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextImpl;
+import org.springframework.security.oauth2.core.oidc.user.OidcUser;
 import org.springframework.security.web.context.HttpRequestResponseHolder;
 import org.springframework.security.web.context.SecurityContextRepository;
 import org.springframework.web.util.WebUtils;
 
 /**
  * The session of a browser, in a signed cookie: no gateway keeps any, so each one accepts it. It
- * ends at its time, and as soon as the user has another password.
+ * ends at its time, and at sign-out, and when its origin is revoked.
  */
 final class SessionCookies implements SecurityContextRepository {
 
     static final String NAME = "taffrail-session";
 
-    private static final String PASSWORD = "pwd";
+    private static final Logger LOG = LoggerFactory.getLogger(SessionCookies.class);
 
     private final SignedTokens tokens;
-    private final Supplier<AccessImage> users;
+    private final Accounts accounts;
+    private final String groupsClaim;
     private final Clock clock;
     private final Duration max;
 
     /**
      * @param max how long a session lasts
      */
-    SessionCookies(SignedTokens tokens, Supplier<AccessImage> users, Clock clock, Duration max) {
+    SessionCookies(
+            SignedTokens tokens, Accounts accounts, String groupsClaim, Clock clock, Duration max) {
         this.tokens = tokens;
-        this.users = users;
+        this.accounts = accounts;
+        this.groupsClaim = groupsClaim;
         this.clock = clock;
         this.max = max;
     }
@@ -74,16 +79,12 @@ final class SessionCookies implements SecurityContextRepository {
         if (session == null) {
             return null;
         }
-        String user = session.user();
-        long endMs = session.endMs();
-        String mark = session.textOrNull(PASSWORD);
-        if (mark == null) {
-            return new SignedIn(user, new Credential.Token(endMs));
+        try {
+            Origin origin = tokens.credential(session, session.user()).origin();
+            return new SignedIn(session.user(), origin, session.endMs());
+        } catch (CredentialsExpiredException ended) {
+            return null;
         }
-        Map<String, ScramCredential> present = users.get().credentials(user);
-        return mark.equals(mark(present))
-                ? new SignedIn(user, new Credential.Password(user, present, endMs))
-                : null;
     }
 
     @Override
@@ -95,19 +96,38 @@ final class SessionCookies implements SecurityContextRepository {
         }
         String user = signedIn.getName();
         Instant now = Instant.ofEpochMilli(clock.nowMs());
+        Origin origin =
+                signedIn instanceof SignedIn own
+                        ? own.credential().origin()
+                        : Origin.external(
+                                clock.nowMs(),
+                                signedIn.getPrincipal() instanceof OidcUser external
+                                        ? JwtValidator.groups(external.getClaims(), groupsClaim)
+                                        : Set.of());
         String session =
-                tokens.sign(claims -> {
-                    claims.subject(user).issuedAt(now).expiresAt(now.plus(max));
-                    // Others have signed in elsewhere.
-                    if (signedIn instanceof SignedIn) {
-                        claims.claim(PASSWORD, mark(users.get().credentials(user)));
-                    }
-                });
+                tokens.sign(
+                        origin.withSession(UUID.randomUUID().toString()),
+                        claims -> claims.subject(user).issuedAt(now).expiresAt(now.plus(max)));
         send(request, response, session, max);
     }
 
-    /** Signs the browser out. */
+    /** Signs the browser out, and revokes copies of its cookie and what was derived from it. */
     void delete(HttpServletRequest request, HttpServletResponse response) {
+        SignedIn user = user(request);
+        String session = user == null ? "" : user.credential().origin().session();
+        if (user != null && !session.isEmpty() && accounts.isSupported()) {
+            String name = user.getName();
+            boolean isRevoked =
+                    accounts.changeAndAwait(
+                            new Caller(Principal.user(name), request.getRemoteAddr()),
+                            new AccessChange.SignOut(name, session, user.credential().expiresMs()),
+                            users -> users.account(name).signedOut().containsKey(session));
+            if (!isRevoked) {
+                LOG.warn(
+                        "{} signed out, but the controller did not record it: copies of the session stay valid until it expires",
+                        name);
+            }
+        }
         send(request, response, "", Duration.ZERO);
     }
 
@@ -127,21 +147,5 @@ final class SessionCookies implements SecurityContextRepository {
     /** Whether the browser uses TLS, if only as far as a proxy. */
     static boolean isEncrypted(HttpServletRequest request) {
         return request.isSecure() || "https".equals(request.getHeader("X-Forwarded-Proto"));
-    }
-
-    /** Changes with the password, and does not help to guess it. */
-    private static String mark(Map<String, ScramCredential> credentials) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            new TreeMap<>(credentials)
-                    .values()
-                    .forEach(each ->
-                            digest.update(
-                                    (each.salt() + each.storedKey() + '\n')
-                                            .getBytes(StandardCharsets.UTF_8)));
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
     }
 }

@@ -6,11 +6,17 @@ import io.taffrail.gateway.access.CallerProofs;
 import io.taffrail.gateway.access.CallerRights;
 import io.taffrail.gateway.access.Credential;
 import io.taffrail.gateway.access.TokenSignIn;
+import io.taffrail.gateway.link.Accounts;
+import io.taffrail.gateway.link.Answer;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.access.Principal;
+import io.taffrail.kernel.config.ListenerConfigs;
+import io.taffrail.kernel.config.ListenerSettings;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.security.CertificateNames;
+import io.taffrail.protocol.security.JwtValidator;
 import io.taffrail.protocol.security.Passwords;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -18,10 +24,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.AuthenticationManager;
 import org.springframework.security.authentication.AuthenticationProvider;
+import org.springframework.security.authentication.CredentialsExpiredException;
 import org.springframework.security.authentication.ProviderManager;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.AuthenticationException;
@@ -35,40 +41,37 @@ public final class SignIn {
 
     private final SignInSettings settings;
     private final CallerRights rights;
-    private final Supplier<AccessImage> users;
+    private final Accounts accounts;
     private final ClusterSecret secret;
     private final Passwords passwords;
     private final Clock clock;
     private final Counter refused;
-    private final @Nullable PassedOnCallers passedOn;
+    private final SignedTokens callers;
     private final Object lock = new Object();
     private @Nullable Filter security;
     private @Nullable AuthenticationManager recognizing;
     private @Nullable PageTokens pageTokens;
 
     /**
-     * @param users the users of the cluster as this node knows them now
+     * @param accounts the users of the cluster
      * @param refused counts wrong credentials
      */
     public SignIn(
             SignInSettings settings,
             CallerRights rights,
-            Supplier<AccessImage> users,
+            Accounts accounts,
             ClusterSecret secret,
             Passwords passwords,
             Clock clock,
             Counter refused) {
         this.settings = settings;
         this.rights = rights;
-        this.users = users;
+        this.accounts = accounts;
         this.secret = secret;
         this.passwords = passwords;
         this.clock = clock;
         this.refused = refused;
-        this.passedOn =
-                secret.isShared()
-                        ? new PassedOnCallers(new SignedTokens(secret.key("callers")), clock)
-                        : null;
+        this.callers = new SignedTokens(secret, "callers", accounts, clock);
     }
 
     /** Whether clients are asked who they are, as the rules are now. */
@@ -83,15 +86,36 @@ public final class SignIn {
 
     /** For requests that this gateway passes on to others. */
     public CallerProofs proofs() {
-        PassedOnCallers known = passedOn;
-        return caller -> known == null || !isAsked() ? null : known.of(caller);
+        return caller -> isAsked() && secret.isShared() ? passedOn().of(caller) : null;
+    }
+
+    private PassedOnCallers passedOn() {
+        return new PassedOnCallers(callers, clock);
+    }
+
+    private SignedTokens signed(String use) {
+        return new SignedTokens(secret, use, accounts, clock);
     }
 
     /**
      * @param isOpen whether a request may go on without a user
      */
     public SignInFilter filter(Predicate<HttpServletRequest> isOpen) {
-        return new SignInFilter(this::isAsked, rights, () -> security(isOpen));
+        return new SignInFilter(
+                this::isAsked,
+                rights,
+                () -> security(isOpen),
+                request -> accounts.users() == AccessImage.UNKNOWN && needsUsers(request, isOpen));
+    }
+
+    /** Health checks and static files are served before the users are known. */
+    private static boolean needsUsers(
+            HttpServletRequest request, Predicate<HttpServletRequest> isOpen) {
+        return !isOpen.test(request)
+                || request.getHeader("Upgrade") != null
+                || request.getHeader("Authorization") != null
+                || request.getHeader("X-API-Key") != null
+                || request.getServletPath().startsWith(SecurityChain.SESSION);
     }
 
     // What follows is made when it is first needed: while no one is asked, it never is.
@@ -100,7 +124,7 @@ public final class SignIn {
         synchronized (lock) {
             PageTokens known = pageTokens;
             if (known == null) {
-                known = new PageTokens(new SignedTokens(secret.key("pages")));
+                known = new PageTokens(signed("pages"));
                 pageTokens = known;
             }
             return known;
@@ -135,10 +159,16 @@ public final class SignIn {
             try {
                 Authentication found =
                         recognizing().authenticate(new BearerTokenAuthenticationToken(token));
-                return found instanceof SignedIn user ? user.access(rights, host) : null;
+                return Answer.of(((SignedIn) found).access(rights, host));
+            } catch (CannotCheckYet e) {
+                return Answer.refused(Rejection.NETWORK_EXCEPTION, e.problem().detail());
             } catch (AuthenticationException | IllegalArgumentException e) {
                 refused.increment();
-                return null;
+                return Answer.refused(
+                        Rejection.SASL_AUTHENTICATION_FAILED,
+                        e instanceof CredentialsExpiredException
+                                ? String.valueOf(e.getMessage())
+                                : "the token is invalid or expired");
             }
         };
     }
@@ -146,8 +176,9 @@ public final class SignIn {
     private Filter assemble(Predicate<HttpServletRequest> isOpen) {
         var sessions =
                 new SessionCookies(
-                        new SignedTokens(secret.key("sessions")),
-                        users,
+                        signed("sessions"),
+                        accounts,
+                        new ListenerSettings(settings.kafkas()).get(ListenerConfigs.GROUPS_CLAIM),
                         clock,
                         settings.sessionMax());
         var refusals = new SignInRefusals(refused, clock);
@@ -156,33 +187,28 @@ public final class SignIn {
                 settings.openId() == null
                         ? List.of()
                         : new OpenIdSignIn(settings.openId())
-                                .filters(
-                                        sessions,
-                                        new OpenIdRequests(
-                                                new SignedTokens(secret.key("openid")), clock));
-        var callers = new CallerFilter(rights, refusals, strangers(), isOpen);
-        return chain.of(recognizing(), openId, callers);
+                                .filters(sessions, new OpenIdRequests(signed("openid"), clock));
+        var last = new CallerFilter(rights, refusals, strangers(), isOpen);
+        return chain.of(recognizing(), openId, last);
     }
 
     private @Nullable Function<String, CallerAccess> strangers() {
         if (settings.isTransition()) {
-            return host -> rights.of(new Caller(UNSIGNED, host), new Credential.Lasting(), null);
+            return host -> rights.of(new Caller(UNSIGNED, host), Credential.LASTING, null);
         }
         return settings.mode() == SignInMode.OPTIONAL ? rights::anonymous : null;
     }
 
     private List<AuthenticationProvider> providers() {
         var providers = new ArrayList<AuthenticationProvider>();
-        providers.add(new PasswordProvider(passwords, users));
-        providers.add(new KeyProvider(users, clock));
-        if (passedOn != null) {
-            providers.add(passedOn);
-        }
-        providers.add(new CertificateProvider());
+        providers.add(new PasswordProvider(passwords, accounts::users));
+        providers.add(new KeyProvider(accounts, clock));
+        providers.add(passedOn());
+        providers.add(new CertificateProvider(clock));
         providers.add(pageTokens());
-        IssuedTokens issued = IssuedTokens.of(settings.kafkas());
+        JwtValidator issued = JwtValidator.ofNode(settings.kafkas());
         if (issued != null) {
-            providers.add(issued);
+            providers.add(new IssuedTokens(issued, accounts, clock));
         }
         return providers;
     }

@@ -3,6 +3,7 @@ package io.taffrail.gateway.app.signin;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.CallerRights;
 import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.ProxyErrors;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -11,6 +12,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -24,12 +26,18 @@ public final class SignInFilter extends HttpFilter {
     private final transient CallerRights rights;
     private final transient CallerAccess unasked;
     private final transient Supplier<Filter> security;
+    private final transient Predicate<HttpServletRequest> isTooEarly;
 
     /**
      * @param isAsked whether clients are asked who they are, as the rules are now
      * @param security gives the filters of Spring Security, which it makes once
      */
-    SignInFilter(BooleanSupplier isAsked, CallerRights rights, Supplier<Filter> security) {
+    SignInFilter(
+            BooleanSupplier isAsked,
+            CallerRights rights,
+            Supplier<Filter> security,
+            Predicate<HttpServletRequest> isTooEarly) {
+        this.isTooEarly = isTooEarly;
         this.isAsked = isAsked;
         this.rights = rights;
         this.unasked = rights.anonymous("");
@@ -40,7 +48,13 @@ public final class SignInFilter extends HttpFilter {
     protected void doFilter(
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        if (isAsked.getAsBoolean()) {
+        boolean isAskedNow = isAsked.getAsBoolean();
+        if (isAskedNow && isTooEarly.test(request)) {
+            ProxyErrors.answerByPath(
+                    request,
+                    response,
+                    new CannotCheckYet("this node has not loaded the users yet").problem());
+        } else if (isAskedNow) {
             security.get().doFilter(request, response, chain);
         } else {
             HttpCall.setCaller(

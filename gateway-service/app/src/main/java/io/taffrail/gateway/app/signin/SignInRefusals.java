@@ -42,6 +42,10 @@ final class SignInRefusals implements AuthenticationEntryPoint {
             HttpServletResponse response,
             AuthenticationException refusal)
             throws IOException {
+        if (refusal instanceof CannotCheckYet later) {
+            ProxyErrors.answerByPath(request, response, later.problem());
+            return;
+        }
         boolean hasShownNothing = refusal instanceof InsufficientAuthenticationException;
         if (!hasShownNothing) {
             count(request);

@@ -5,6 +5,7 @@ import io.taffrail.gateway.access.CallerRights;
 import io.taffrail.gateway.access.Credential;
 import io.taffrail.gateway.access.TokenScope;
 import io.taffrail.kernel.access.Caller;
+import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.Principal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,16 +20,16 @@ final class SignedIn extends AbstractAuthenticationToken {
     private final transient @Nullable TokenScope scope;
     private final transient @Nullable Caller passedOn;
 
-    SignedIn(String user, Credential credential) {
-        this(user, credential, null, null);
+    SignedIn(String user, Origin origin, long expiresMs) {
+        this(user, new Credential(user, origin, expiresMs), null, null);
     }
 
-    /** For a page that may use only some records. */
+    /** With a browser token. */
     SignedIn(String user, Credential credential, TokenScope scope) {
         this(user, credential, scope, null);
     }
 
-    /** For a request that another gateway has passed on. */
+    /** For a request that another gateway has forwarded. */
     SignedIn(Caller caller, Credential credential) {
         this(caller.principal().name(), credential, null, caller);
     }
@@ -52,8 +53,15 @@ final class SignedIn extends AbstractAuthenticationToken {
      * @param host from where the request came to this gateway
      */
     CallerAccess access(CallerRights rights, String host) {
-        Caller caller = passedOn == null ? new Caller(Principal.user(user), host) : passedOn;
+        Caller caller =
+                passedOn == null
+                        ? new Caller(Principal.user(user), host, credential.origin().groups())
+                        : passedOn;
         return rights.of(caller, credential, scope);
+    }
+
+    Credential credential() {
+        return credential;
     }
 
     /** Not kept: the request has it, and no one else needs it. */

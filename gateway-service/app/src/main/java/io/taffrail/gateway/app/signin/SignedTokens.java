@@ -1,12 +1,22 @@
 package io.taffrail.gateway.app.signin;
 
 import com.nimbusds.jose.jwk.source.ImmutableSecret;
-import java.time.Duration;
+import io.taffrail.gateway.access.Credential;
+import io.taffrail.gateway.link.Accounts;
+import io.taffrail.kernel.access.Acl;
+import io.taffrail.kernel.access.Origin;
+import io.taffrail.kernel.access.Principal;
+import io.taffrail.kernel.runtime.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.authentication.CredentialsExpiredException;
+import org.springframework.security.oauth2.core.OAuth2TokenValidatorResult;
 import org.springframework.security.oauth2.jose.jws.MacAlgorithm;
 import org.springframework.security.oauth2.jwt.JwsHeader;
 import org.springframework.security.oauth2.jwt.Jwt;
@@ -16,7 +26,6 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtEncoder;
 import org.springframework.security.oauth2.jwt.JwtEncoderParameters;
 import org.springframework.security.oauth2.jwt.JwtException;
-import org.springframework.security.oauth2.jwt.JwtTimestampValidator;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 import org.springframework.security.oauth2.jwt.NimbusJwtEncoder;
 
@@ -25,28 +34,90 @@ final class SignedTokens {
 
     private static final JwsHeader HEADER = JwsHeader.with(MacAlgorithm.HS256).build();
 
-    private final JwtEncoder encoder;
-    private final JwtDecoder decoder;
+    private static final String PASSWORD = "pwd";
+    private static final String API_KEY = "api_key";
+    private static final String SESSION = "sid";
+    private static final String ISSUED = "ext";
+    private static final String GROUPS = "groups";
 
-    SignedTokens(SecretKey key) {
-        this.encoder = new NimbusJwtEncoder(new ImmutableSecret<>(key));
-        NimbusJwtDecoder reading =
-                NimbusJwtDecoder.withSecretKey(key).macAlgorithm(MacAlgorithm.HS256).build();
-        // Their times are short, and the gateways' clocks make them.
-        reading.setJwtValidator(new JwtTimestampValidator(Duration.ofSeconds(1)));
-        this.decoder = reading;
+    /** Browsers drop a cookie above 4 KB. */
+    private static final int GROUP_CHARACTERS_MAX = 1_500;
+
+    private final ClusterSecret secret;
+    private final String use;
+    private final Accounts accounts;
+    private final Clock clock;
+    private volatile @Nullable Coders coders;
+
+    private record Coders(String secret, JwtEncoder encoder, JwtDecoder decoder) {}
+
+    SignedTokens(ClusterSecret secret, String use, Accounts accounts, Clock clock) {
+        this.secret = secret;
+        this.use = use;
+        this.accounts = accounts;
+        this.clock = clock;
+    }
+
+    private Coders coders(String present) {
+        Coders known = coders;
+        if (known == null || !known.secret().equals(present)) {
+            SecretKey key = ClusterSecret.key(present, use);
+            NimbusJwtDecoder decoder =
+                    NimbusJwtDecoder.withSecretKey(key).macAlgorithm(MacAlgorithm.HS256).build();
+            // An expired token is told apart from one that was not signed here.
+            decoder.setJwtValidator(_ -> OAuth2TokenValidatorResult.success());
+            known = new Coders(present, new NimbusJwtEncoder(new ImmutableSecret<>(key)), decoder);
+            coders = known;
+        }
+        return known;
     }
 
     String sign(Consumer<JwtClaimsSet.Builder> claims) {
         JwtClaimsSet.Builder builder = JwtClaimsSet.builder();
         claims.accept(builder);
-        return encoder.encode(JwtEncoderParameters.from(HEADER, builder.build())).getTokenValue();
+        return coders(secret.forSigning())
+                .encoder()
+                .encode(JwtEncoderParameters.from(HEADER, builder.build()))
+                .getTokenValue();
     }
 
-    /** Null for what is no such token, was changed, or has ended. */
+    /** A token that ends when its origin is revoked. */
+    String sign(Origin origin, Consumer<JwtClaimsSet.Builder> claims) {
+        return sign(builder -> {
+            claims.accept(builder);
+            switch (origin.kind()) {
+                case PASSWORD -> builder.claim(PASSWORD, origin.reference());
+                case API_KEY -> builder.claim(API_KEY, origin.reference());
+                case EXTERNAL -> builder.claim(ISSUED, Long.toString(origin.issuedMs()));
+                case NONE -> {}
+            }
+            if (!origin.session().isEmpty()) {
+                builder.claim(SESSION, origin.session());
+            }
+            if (!origin.groups().isEmpty()) {
+                builder.claim(GROUPS, fitting(origin.groups()));
+            }
+        });
+    }
+
+    /** Of very many groups, only those that ACLs name. */
+    private List<String> fitting(Set<String> groups) {
+        boolean fitsAll = String.join("','", groups).length() <= GROUP_CHARACTERS_MAX;
+        Set<Principal> named =
+                fitsAll
+                        ? Set.of()
+                        : accounts.users().acls().stream()
+                                .map(Acl::principal)
+                                .collect(Collectors.toSet());
+        return groups.stream()
+                .filter(group -> fitsAll || named.contains(new Principal(Principal.GROUP, group)))
+                .toList();
+    }
+
+    /** Null for a token that was not signed for this use. It may have expired. */
     @Nullable Said read(String token) {
         try {
-            Jwt read = decoder.decode(token);
+            Jwt read = coders(secret.forReading()).decoder().decode(token);
             Instant end = read.getExpiresAt();
             return end == null ? null : new Said(read, end.toEpochMilli());
         } catch (JwtException e) {
@@ -54,8 +125,46 @@ final class SignedTokens {
         }
     }
 
+    /**
+     * @throws CredentialsExpiredException if the token has expired or was revoked
+     */
+    Credential credential(Said said, String user) {
+        var credential = new Credential(user, said.origin(), said.endMs());
+        if (!credential.holds(accounts.users(), clock.nowMs())) {
+            throw new CredentialsExpiredException(
+                    clock.nowMs() >= said.endMs()
+                            ? "the token expired at "
+                                    + Instant.ofEpochMilli(said.endMs())
+                                    + ": request a new one"
+                            : "the credential that the token was issued with was revoked");
+        }
+        return credential;
+    }
+
     /** What a token says that was signed here. */
     record Said(Jwt token, long endMs) {
+
+        Origin origin() {
+            String password = textOrNull(PASSWORD);
+            String key = textOrNull(API_KEY);
+            String issued = textOrNull(ISSUED);
+            // Tokens of older versions have none of these.
+            long issuedMs =
+                    issued != null
+                            ? Long.parseLong(issued)
+                            : Objects.requireNonNullElse(token.getIssuedAt(), Instant.EPOCH)
+                                    .toEpochMilli();
+            return new Origin(
+                    password != null
+                            ? Origin.Kind.PASSWORD
+                            : key != null ? Origin.Kind.API_KEY : Origin.Kind.EXTERNAL,
+                    password != null ? password : Objects.requireNonNullElse(key, ""),
+                    Objects.requireNonNullElse(textOrNull(SESSION), ""),
+                    issuedMs,
+                    Set.copyOf(
+                            Objects.requireNonNullElse(
+                                    token.getClaimAsStringList(GROUPS), List.of())));
+        }
 
         String user() {
             return text(JwtClaimNames.SUB);

@@ -3,6 +3,7 @@ package io.taffrail.gateway.app.signin;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.access.Credential;
 import io.taffrail.gateway.access.TokenScope;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
@@ -86,9 +87,22 @@ public final class TokensController {
             throw invalid("expires_in " + seconds + " is outside the range 1 to " + SECONDS_MAX);
         }
         Instant now = Instant.ofEpochMilli(clock.nowMs());
-        Instant until = now.plusSeconds(seconds);
+        Credential parent = maker.credential();
+        Instant until =
+                Instant.ofEpochMilli(
+                        Math.min(now.toEpochMilli() + 1_000 * seconds, parent.expiresMs()));
+        if (!until.isAfter(now)) {
+            throw new ProblemException(
+                    Problem.unauthorized("the credential has expired: authenticate again"));
+        }
         String token =
-                signIn.pageTokens().make(maker.caller().principal().name(), scope, now, until);
+                signIn.pageTokens()
+                        .make(
+                                maker.caller().principal().name(),
+                                parent.origin(),
+                                scope,
+                                now,
+                                until);
         return ResponseEntity.status(HttpStatus.CREATED)
                 .cacheControl(CacheControl.noStore())
                 .body(new Made(token, until.toString()));
@@ -106,6 +120,10 @@ public final class TokensController {
         }
         if (wanted.key() != null && wanted.keyPrefix() != null) {
             throw invalid("key and key_prefix are mutually exclusive: specify only one");
+        }
+        if ("".equals(wanted.keyPrefix())) {
+            throw invalid(
+                    "key_prefix is empty, which would match every key: omit it to allow all keys");
         }
         int rate = wanted.recordsPerS() == null ? 0 : wanted.recordsPerS();
         if (rate < 0) {

@@ -3,16 +3,19 @@ package io.taffrail.gateway.link.api;
 import io.taffrail.gateway.link.AccessAdmin;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
+import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.AclFilter;
 import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.KeyText;
+import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.api.AccessDescriptions;
 import io.taffrail.protocol.api.AclMessages;
 import io.taffrail.protocol.api.QuotaMessages;
+import io.taffrail.protocol.wire.ChangeAccessRequest;
 import io.taffrail.protocol.wire.ChangeApiKeyRequest;
 import io.taffrail.protocol.wire.ChangeApiKeyResponse;
 import java.security.SecureRandom;
@@ -205,11 +208,26 @@ final class WireAccess implements AccessAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<KeyText>> createKey(String user, long expiresMs) {
+    public CompletableFuture<Answer<KeyText>> createKey(
+            String user, long expiresMs, String label, Origin origin) {
         KeyText text = KeyText.make(random);
-        // The controller writes down when it was made.
-        return change(text.id(), text.kept(user, 0, expiresMs), "a key for " + user)
-                .thenApply(answer -> answer.map(done -> text));
+        // The controller records when it was created.
+        ApiKey key = text.kept(user, 0, expiresMs).with(label, origin);
+        var created =
+                key.equals(key.plain())
+                        ? change(text.id(), key, "a key for " + user)
+                        : change(new AccessChange.CreateKey(key));
+        return created.thenApply(answer -> answer.map(done -> text));
+    }
+
+    @Override
+    public CompletableFuture<Answer<Done>> change(AccessChange change) {
+        return controller.send(
+                new ChangeAccessRequest(change),
+                ChangeApiKeyResponse.class,
+                response ->
+                        ControllerCalls.done(
+                                response.errorCode(), response.errorMessage(), "access"));
     }
 
     @Override

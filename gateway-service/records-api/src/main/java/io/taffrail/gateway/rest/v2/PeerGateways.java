@@ -153,7 +153,7 @@ final class PeerGateways {
      */
     private void prove(HttpCall call, HttpRequest.Builder request) {
         boolean isOfPage = call.caller().scope() != null;
-        String proof = isOfPage ? null : proofs.of(call.caller().caller());
+        String proof = isOfPage ? null : proofs.of(call.caller());
         if (proof != null) {
             request.setHeader(AUTHORIZATION, "Bearer " + proof);
         }

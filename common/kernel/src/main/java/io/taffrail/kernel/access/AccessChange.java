@@ -1,0 +1,54 @@
+package io.taffrail.kernel.access;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What a node asks the controller to record, after it has authorized the user itself. */
+public sealed interface AccessChange {
+
+    /** Fails if the key's origin has been revoked. */
+    record CreateKey(ApiKey key) implements AccessChange {}
+
+    record KeyUsed(String id) implements AccessChange {}
+
+    /**
+     * Removes the user's passwords, keys and group memberships, and revokes their tokens.
+     *
+     * @param removesAcls whether the ACLs that allow something to this user are removed too
+     */
+    record DeleteUser(String user, boolean removesAcls) implements AccessChange {}
+
+    record SetMembership(String group, String user, boolean isMember) implements AccessChange {}
+
+    /** Ends a dashboard login, which would otherwise last until that time. */
+    record SignOut(String user, String session, long expiresMs) implements AccessChange {}
+
+    /** Sets the secret that gateways sign tokens with, unless there is one. */
+    record CreateTokenSecret(String secret) implements AccessChange {
+
+        @Override
+        public String toString() {
+            return "CreateTokenSecret";
+        }
+    }
+
+    /**
+     * An operation that changes no metadata, for the history.
+     *
+     * @param kind such as {@code RECORDS_DELETED}
+     * @param resourceType such as {@code TOPIC} or {@code GROUP}
+     * @param topic the topic that it concerns, if there is exactly one
+     */
+    record Audit(
+            String kind,
+            String resourceType,
+            String resourceName,
+            @Nullable String topic,
+            Map<String, String> details)
+            implements AccessChange {
+
+        public Audit {
+            details = Map.copyOf(details);
+        }
+    }
+}

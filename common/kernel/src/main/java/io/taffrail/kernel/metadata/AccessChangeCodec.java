@@ -1,0 +1,157 @@
+package io.taffrail.kernel.metadata;
+
+import io.taffrail.kernel.access.AccessChange;
+import io.taffrail.kernel.access.AccessChange.Audit;
+import io.taffrail.kernel.access.AccessChange.CreateKey;
+import io.taffrail.kernel.access.AccessChange.CreateTokenSecret;
+import io.taffrail.kernel.access.AccessChange.DeleteUser;
+import io.taffrail.kernel.access.AccessChange.KeyUsed;
+import io.taffrail.kernel.access.AccessChange.SetMembership;
+import io.taffrail.kernel.access.AccessChange.SignOut;
+import io.taffrail.kernel.access.Account;
+import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.Origin;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The bytes of what level 6 adds to access control. Sets and maps are written in sorted order. */
+public final class AccessChangeCodec {
+
+    /** By their stored numbers. */
+    private static final List<Origin.Kind> KINDS =
+            List.of(
+                    Origin.Kind.NONE,
+                    Origin.Kind.PASSWORD,
+                    Origin.Kind.API_KEY,
+                    Origin.Kind.EXTERNAL);
+
+    private AccessChangeCodec() {}
+
+    public static void write(FieldWriter out, AccessChange change) {
+        switch (change) {
+            case CreateKey c -> {
+                out.u8(1);
+                write(out, c.key());
+            }
+            case KeyUsed c -> {
+                out.u8(2);
+                out.text(c.id());
+            }
+            case DeleteUser c -> {
+                out.u8(3);
+                out.text(c.user());
+                out.bool(c.removesAcls());
+            }
+            case SetMembership c -> {
+                out.u8(4);
+                out.text(c.group());
+                out.text(c.user());
+                out.bool(c.isMember());
+            }
+            case SignOut c -> {
+                out.u8(5);
+                out.text(c.user());
+                out.text(c.session());
+                out.number(c.expiresMs());
+            }
+            case CreateTokenSecret c -> {
+                out.u8(6);
+                out.text(c.secret());
+            }
+            case Audit c -> {
+                out.u8(7);
+                writeAudit(out, c);
+            }
+        }
+    }
+
+    public static AccessChange read(FieldReader in) {
+        int tag = in.u8();
+        return switch (tag) {
+            case 1 -> new CreateKey(readKey(in));
+            case 2 -> new KeyUsed(in.text());
+            case 3 -> new DeleteUser(in.text(), in.bool());
+            case 4 -> new SetMembership(in.text(), in.text(), in.bool());
+            case 5 -> new SignOut(in.text(), in.text(), in.number());
+            case 6 -> new CreateTokenSecret(in.text());
+            case 7 -> readAudit(in);
+            default -> throw new UnreadableMetadata("unknown access change " + tag);
+        };
+    }
+
+    static void write(FieldWriter out, ApiKey key) {
+        out.text(key.id());
+        AccessCodec.write(out, key);
+        out.text(key.label());
+        Origin origin = key.origin();
+        out.u8(KINDS.indexOf(origin.kind()));
+        out.text(origin.reference());
+        out.text(origin.session());
+        out.number(origin.issuedMs());
+        writeNames(out, origin.groups());
+        out.number(key.lastUsedMs());
+    }
+
+    static ApiKey readKey(FieldReader in) {
+        ApiKey key = AccessCodec.readKey(in, in.text());
+        String label = in.text();
+        int kind = in.u8();
+        if (kind >= KINDS.size()) {
+            throw new UnreadableMetadata("unknown origin " + kind + " of an API key");
+        }
+        var origin =
+                new Origin(
+                        KINDS.get(kind),
+                        in.text(),
+                        in.text(),
+                        in.number(),
+                        Set.copyOf(in.list(in::text)));
+        return key.with(label, origin).usedAt(in.number());
+    }
+
+    static void write(FieldWriter out, Account account) {
+        writeNames(out, account.groups());
+        out.number(account.deletedMs());
+        writeMap(out, account.signedOut(), out::number);
+    }
+
+    static Account readAccount(FieldReader in) {
+        return new Account(Set.copyOf(in.list(in::text)), in.number(), readMap(in, in::number));
+    }
+
+    static void writeAudit(FieldWriter out, Audit audit) {
+        out.text(audit.kind());
+        out.text(audit.resourceType());
+        out.text(audit.resourceName());
+        out.nullableText(audit.topic());
+        writeMap(out, audit.details(), out::text);
+    }
+
+    static Audit readAudit(FieldReader in) {
+        return new Audit(in.text(), in.text(), in.text(), in.nullableText(), readMap(in, in::text));
+    }
+
+    private static void writeNames(FieldWriter out, Set<String> names) {
+        out.list(names.stream().sorted().toList(), out::text);
+    }
+
+    private static <V> void writeMap(FieldWriter out, Map<String, V> map, Consumer<V> value) {
+        out.list(
+                List.copyOf(new TreeMap<>(map).entrySet()),
+                entry -> {
+                    out.text(entry.getKey());
+                    value.accept(entry.getValue());
+                });
+    }
+
+    private static <V> Map<String, V> readMap(FieldReader in, Supplier<V> value) {
+        Map<String, V> map = new TreeMap<>();
+        in.list(() -> Map.entry(in.text(), value.get()))
+                .forEach(entry -> map.put(entry.getKey(), entry.getValue()));
+        return map;
+    }
+}

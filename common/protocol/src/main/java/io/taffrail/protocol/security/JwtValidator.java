@@ -1,0 +1,227 @@
+package io.taffrail.protocol.security;
+
+import io.taffrail.kernel.access.AccessImage;
+import io.taffrail.kernel.access.Origin;
+import io.taffrail.kernel.config.ListenerConfigs;
+import io.taffrail.kernel.config.ListenerSettings;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.security.oauthbearer.DefaultJwtValidator;
+import org.apache.kafka.common.security.oauthbearer.JwtValidatorException;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
+import org.jose4j.http.Get;
+import org.jose4j.json.JsonUtil;
+import org.jose4j.jwk.HttpsJwks;
+import org.jose4j.jwk.JsonWebKeySet;
+import org.jose4j.jwt.consumer.ErrorCodes;
+import org.jose4j.jwt.consumer.InvalidJwtException;
+import org.jose4j.keys.resolvers.HttpsJwksVerificationKeyResolver;
+import org.jose4j.keys.resolvers.JwksVerificationKeyResolver;
+import org.jose4j.keys.resolvers.VerificationKeyResolver;
+import org.jose4j.lang.JoseException;
+import org.jose4j.lang.UnresolvableKeyException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Validates an issuer's tokens, for Kafka listeners and HTTP alike, with Kafka's own validator. The
+ * keys are loaded when the first token arrives, so that a node starts without its issuer, and again
+ * when they are due or a token has an unknown one. Any thread.
+ */
+public final class JwtValidator {
+
+    static final String MECHANISM = "OAUTHBEARER";
+
+    private static final Logger LOG = LoggerFactory.getLogger(JwtValidator.class);
+
+    /** Others wait for the thread that asks. */
+    private static final int ASK_MS_MAX = 3_000;
+
+    private final DefaultJwtValidator validator;
+    private final String groupsClaim;
+    private final long skewMs;
+
+    /**
+     * @param expiresMs when connections and streams that use the token end
+     */
+    public record Valid(String user, Origin origin, long expiresMs) {}
+
+    /** The token is not accepted. */
+    public static final class Invalid extends Exception {
+
+        private static final long serialVersionUID = 1L;
+
+        Invalid(String reason, @Nullable Throwable cause) {
+            super(reason, cause);
+        }
+
+        /** Whether the signing keys could not be loaded, so that the token may well be good. */
+        public boolean isUndecided() {
+            return Stream.iterate(getCause(), Objects::nonNull, Throwable::getCause)
+                    .anyMatch(cause ->
+                            cause instanceof UnresolvableKeyException && cause.getCause() != null);
+        }
+    }
+
+    /** For HTTP: the rules of the first listener that has signing keys, or null if none has. */
+    public static @Nullable JwtValidator ofNode(Map<String, String> properties) {
+        var settings = new ListenerSettings(properties);
+        Stream<String> named =
+                properties.keySet().stream()
+                        .filter(key ->
+                                key.startsWith(ListenerConfigs.PREFIX)
+                                        && key.contains(".sasl.oauthbearer."))
+                        .map(key ->
+                                key.substring(ListenerConfigs.PREFIX.length())
+                                        .split("\\.", 2)[0]
+                                        .toUpperCase(Locale.ROOT))
+                        .sorted(
+                                Comparator.comparing((String name) -> !name.equals(settings.own()))
+                                        .thenComparing(Comparator.naturalOrder()));
+        return Stream.concat(named, Stream.of(settings.own()))
+                .filter(listener ->
+                        !settings.get(listener, MECHANISM, ListenerConfigs.JWKS_ENDPOINT_URL)
+                                .isBlank())
+                .findFirst()
+                .map(listener -> new JwtValidator(settings, listener))
+                .orElse(null);
+    }
+
+    /**
+     * @throws IllegalArgumentException when there are no keys to check tokens with
+     */
+    JwtValidator(ListenerSettings settings, String listener) {
+        String address =
+                settings.get(listener, MECHANISM, ListenerConfigs.JWKS_ENDPOINT_URL).strip();
+        if (!address.matches("(https?|file):.+")) {
+            throw new IllegalArgumentException(
+                    ("listener %s accepts tokens (%s), but %s '%s' is not a valid location for the signing keys:"
+                                    + " use an http, https or file URL")
+                            .formatted(
+                                    listener,
+                                    MECHANISM,
+                                    ListenerConfigs.JWKS_ENDPOINT_URL,
+                                    address));
+        }
+        long refreshMs =
+                Long.parseLong(
+                        settings.get(listener, MECHANISM, ListenerConfigs.JWKS_ENDPOINT_REFRESH_MS)
+                                .strip());
+        VerificationKeyResolver keys =
+                address.startsWith("file:") ? inFile(address) : at(address, refreshMs);
+        this.validator = new DefaultJwtValidator(keys::resolveKey);
+        this.groupsClaim = settings.get(listener, MECHANISM, ListenerConfigs.GROUPS_CLAIM).strip();
+        this.skewMs =
+                1_000
+                        * Long.parseLong(
+                                settings.get(
+                                                listener,
+                                                MECHANISM,
+                                                SaslConfigs.SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS)
+                                        .strip());
+        var definitions = new ConfigDef();
+        SaslConfigs.addClientSaslSupport(definitions);
+        validator.configure(
+                definitions.parse(settings.given(listener, MECHANISM, "sasl.oauthbearer.")),
+                MECHANISM,
+                List.of());
+    }
+
+    private static VerificationKeyResolver at(String address, long refreshMs) {
+        var asking = new Get();
+        asking.setConnectTimeout(ASK_MS_MAX);
+        asking.setReadTimeout(ASK_MS_MAX);
+        asking.setRetries(0);
+        var keys = new HttpsJwks(address);
+        keys.setSimpleHttpGet(asking);
+        keys.setDefaultCacheDuration(TimeUnit.MILLISECONDS.toSeconds(refreshMs));
+        keys.setRetainCacheOnErrorDuration(TimeUnit.MILLISECONDS.toSeconds(refreshMs));
+        return new HttpsJwksVerificationKeyResolver(keys);
+    }
+
+    private static VerificationKeyResolver inFile(String address) {
+        Path file = Path.of(URI.create(address));
+        return (token, nesting) -> {
+            try {
+                return new JwksVerificationKeyResolver(
+                                new JsonWebKeySet(Files.readString(file)).getJsonWebKeys())
+                        .resolveKey(token, nesting);
+            } catch (IOException | JoseException e) {
+                LOG.error("cannot read the token signing keys from {}: {}", file, e.toString());
+                throw new UnresolvableKeyException("the signing keys cannot be read", e);
+            }
+        };
+    }
+
+    public Valid validate(String token, AccessImage users, long nowMs) throws Invalid {
+        try {
+            OAuthBearerToken valid = validator.validate(token);
+            byte[] payload = Base64.getUrlDecoder().decode(token.split("\\.", -1)[1]);
+            Map<String, Object> claims =
+                    JsonUtil.parseJson(new String(payload, StandardCharsets.UTF_8));
+            var origin = Origin.external(valid.startTimeMs(), groups(claims, groupsClaim));
+            if (!origin.holds(users, valid.principalName())) {
+                throw new Invalid("it was issued before its user was deleted", null);
+            }
+            // A token that is accepted only thanks to the clock skew lasts until the end of that.
+            long expiresMs = valid.lifetimeMs() + (nowMs < valid.lifetimeMs() ? 0 : skewMs);
+            return new Valid(valid.principalName(), origin, expiresMs);
+        } catch (JwtValidatorException | JoseException | IllegalArgumentException e) {
+            throw new Invalid(reason(e), e);
+        }
+    }
+
+    /** The library's own message contains the token. */
+    private static String reason(Exception failure) {
+        if (failure.getCause() instanceof InvalidJwtException invalid
+                && !invalid.getErrorDetails().isEmpty()) {
+            if (invalid.hasExpired()) {
+                return "it has expired";
+            }
+            return switch (invalid.getErrorDetails().getFirst().getErrorCode()) {
+                case ErrorCodes.AUDIENCE_MISSING, ErrorCodes.AUDIENCE_INVALID ->
+                        "its audience does not match sasl.oauthbearer.expected.audience";
+                case ErrorCodes.ISSUER_MISSING, ErrorCodes.ISSUER_INVALID ->
+                        "its issuer does not match sasl.oauthbearer.expected.issuer";
+                case ErrorCodes.EXPIRATION_MISSING, ErrorCodes.ISSUED_AT_MISSING ->
+                        "it must have the claims exp and iat";
+                case ErrorCodes.NOT_YET_VALID -> "it is not valid yet";
+                default -> "it is not signed by a trusted issuer";
+            };
+        }
+        return "it is malformed, or lacks the claim with the user name";
+    }
+
+    /** The names in a claim, which is a list or one name. {@code a.b} may be nested. */
+    public static Set<String> groups(Map<?, ?> claims, String name) {
+        Object value = claims.get(name);
+        int dot = name.indexOf('.');
+        if (value == null
+                && dot > 0
+                && claims.get(name.substring(0, dot)) instanceof Map<?, ?> nested) {
+            return groups(nested, name.substring(dot + 1));
+        }
+        Stream<?> values =
+                value instanceof Collection<?> list ? list.stream() : Stream.ofNullable(value);
+        return values.filter(String.class::isInstance)
+                .map(String.class::cast)
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,122 @@
+package io.taffrail.controller.projection;
+
+import io.taffrail.controller.projection.History.Told;
+import io.taffrail.kernel.access.AccessChange.Audit;
+import io.taffrail.kernel.access.Account;
+import io.taffrail.kernel.access.Acl;
+import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.access.ScramCredential;
+import io.taffrail.kernel.metadata.MetadataEvent.AccessEvent;
+import io.taffrail.kernel.metadata.MetadataEvent.AccountChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.AclAdded;
+import io.taffrail.kernel.metadata.MetadataEvent.AclRemoved;
+import io.taffrail.kernel.metadata.MetadataEvent.ApiKeyChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.Audited;
+import io.taffrail.kernel.metadata.MetadataEvent.CredentialChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.TokenSecretChanged;
+import io.taffrail.kernel.metadata.MetadataImage;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The history lines of users, keys, ACLs and quotas, and of audited operations. */
+final class AccessHistory {
+
+    private AccessHistory() {}
+
+    /** Without anything that a password or a key could be guessed from. Null for bookkeeping. */
+    static @Nullable Told told(AccessEvent event, MetadataImage image) {
+        return switch (event) {
+            case AclAdded e -> acl("ACL_ADDED", e.acl(), null, facts(e.acl()));
+            case AclRemoved e -> acl("ACL_REMOVED", e.acl(), facts(e.acl()), null);
+            case CredentialChanged e -> {
+                ScramCredential before = image.access().credentials(e.user()).get(e.mechanism());
+                yield user("PASSWORD_CHANGED", e.user(), facts(before), facts(e.credential()));
+            }
+            case QuotaChanged e -> {
+                Map<String, Double> own = image.access().quotas().get(e.entity());
+                yield user(
+                        "QUOTA_CHANGED",
+                        e.entity().toString(),
+                        fact(e.key(), own == null ? null : own.get(e.key())),
+                        fact(e.key(), e.value()));
+            }
+            case AccountChanged e ->
+                    account(e.user(), image.access().account(e.user()), e.account());
+            case TokenSecretChanged _ -> null;
+            case Audited(Audit audit) ->
+                    new Told(
+                            audit.kind(),
+                            audit.resourceType(),
+                            audit.resourceName(),
+                            audit.topic(),
+                            null,
+                            null,
+                            null,
+                            new TreeMap<>(audit.details()));
+            case ApiKeyChanged e
+                    when e.key() != null && image.access().apiKeys().containsKey(e.id()) ->
+                    null;
+            case ApiKeyChanged e ->
+                    user(
+                            "API_KEY_CHANGED",
+                            e.key() == null ? e.id() : e.key().user(),
+                            fact(
+                                    "key",
+                                    image.access().apiKeys().containsKey(e.id()) ? e.id() : null),
+                            fact("key", e.key() == null ? null : e.id()));
+        };
+    }
+
+    private static Told user(
+            String kind,
+            String name,
+            @Nullable Map<String, ?> before,
+            @Nullable Map<String, ?> after) {
+        return new Told(kind, "USER", name, null, null, null, before, after);
+    }
+
+    private static Told acl(
+            String kind, Acl acl, @Nullable Map<String, ?> before, @Nullable Map<String, ?> after) {
+        boolean isTopic = acl.resource().kind() == ResourceKind.TOPIC;
+        String topic = isTopic && !acl.resource().isPrefix() ? acl.resource().name() : null;
+        return new Told(kind, "ACL", acl.principal().toString(), topic, null, null, before, after);
+    }
+
+    private static Map<String, ?> facts(Acl acl) {
+        var facts = new LinkedHashMap<String, Object>();
+        facts.put("resourceType", acl.resource().kind().name());
+        facts.put("resourceName", acl.resource().name());
+        facts.put("patternType", acl.resource().isPrefix() ? "PREFIXED" : "LITERAL");
+        facts.put("principal", acl.principal().toString());
+        facts.put("host", acl.host());
+        facts.put("operation", acl.operation().name());
+        facts.put("permission", acl.isAllowed() ? "ALLOW" : "DENY");
+        return facts;
+    }
+
+    private static @Nullable Map<String, ?> facts(@Nullable ScramCredential credential) {
+        return credential == null ? null : Map.of("mechanism", credential.mechanism());
+    }
+
+    private static @Nullable Map<String, ?> fact(String name, @Nullable Object value) {
+        return value == null ? null : Map.of(name, value);
+    }
+
+    private static @Nullable Told account(String user, Account before, Account after) {
+        if (after.deletedMs() > before.deletedMs()) {
+            return user(
+                    "USER_DELETED", user, Map.of("groups", new TreeSet<>(before.groups())), null);
+        }
+        return before.groups().equals(after.groups())
+                ? null
+                : user(
+                        "USER_GROUPS_CHANGED",
+                        user,
+                        Map.of("groups", new TreeSet<>(before.groups())),
+                        Map.of("groups", new TreeSet<>(after.groups())));
+    }
+}

@@ -1,0 +1,95 @@
+package io.taffrail.gateway.rest.v3;
+
+import io.taffrail.gateway.link.AccessAdmin;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.ClusterAdmin.Done;
+import io.taffrail.kernel.access.AccessImage;
+import io.taffrail.kernel.access.AccessRules;
+import io.taffrail.kernel.access.Acl;
+import io.taffrail.kernel.access.AclFilter;
+import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.Caller;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.Principal;
+import io.taffrail.plan.Plan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * What deleting a user removes.
+ *
+ * @param removesAcls false where a resource without ACLs is open to everyone
+ */
+record UserRemoval(
+        String user,
+        boolean hasPassword,
+        List<String> keys,
+        List<String> groups,
+        List<Acl> acls,
+        boolean removesAcls,
+        boolean isLastAdministrator) {
+
+    static UserRemoval of(AccessImage access, AccessRules rules, String user) {
+        boolean removesAcls = rules.settings().areAclsOn() && !rules.settings().allowsWithoutAcl();
+        List<String> administrators =
+                access.users().stream()
+                        .filter(each ->
+                                rules.of(new Caller(Principal.user(each), ""))
+                                        .allowsOnCluster(Operation.ALTER))
+                        .toList();
+        return new UserRemoval(
+                user,
+                !access.credentials(user).isEmpty(),
+                access.apiKeys().values().stream()
+                        .filter(key -> key.user().equals(user))
+                        .map(ApiKey::id)
+                        .toList(),
+                access.account(user).groups().stream().sorted().toList(),
+                access.acls().stream()
+                        .filter(acl ->
+                                removesAcls
+                                        && acl.isAllowed()
+                                        && acl.principal().equals(Principal.user(user)))
+                        .toList(),
+                removesAcls,
+                rules.settings().areAclsOn() && administrators.equals(List.of(user)));
+    }
+
+    boolean isEmpty() {
+        return !hasPassword && keys.isEmpty() && groups.isEmpty() && acls.isEmpty();
+    }
+
+    Plan plan(List<String> salts) {
+        return new Plan(
+                "delete_user",
+                List.of(
+                        Plan.target(
+                                "user_name",
+                                user,
+                                "exists",
+                                hasPassword,
+                                "api_keys",
+                                String.join(",", keys),
+                                "groups",
+                                String.join(",", groups),
+                                "acls",
+                                acls.size())),
+                salts + " " + acls);
+    }
+
+    /** Below level 6, where the controller cannot do it in one step. The password goes first. */
+    List<Supplier<CompletableFuture<Answer<Done>>>> steps(AccessAdmin admin) {
+        List<Supplier<CompletableFuture<Answer<Done>>>> steps = new ArrayList<>();
+        if (hasPassword) {
+            steps.add(() -> admin.deletePassword(user));
+        }
+        keys.forEach(id -> steps.add(() -> admin.deleteKey(id)));
+        acls.forEach(acl ->
+                steps.add(() ->
+                        admin.removeAcls(AclFilter.of(acl))
+                                .thenApply(removed -> removed.map(_ -> Done.DONE))));
+        return steps;
+    }
+}

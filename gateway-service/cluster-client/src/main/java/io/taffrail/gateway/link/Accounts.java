@@ -1,0 +1,56 @@
+package io.taffrail.gateway.link;
+
+import io.taffrail.gateway.link.ClusterAdmin.Done;
+import io.taffrail.kernel.access.Access;
+import io.taffrail.kernel.access.AccessChange;
+import io.taffrail.kernel.access.AccessImage;
+import io.taffrail.kernel.access.Caller;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.RulesLevels;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/** Records changes of credentials and groups, for callers whom the gateway has authorized. */
+public final class Accounts {
+
+    private static final int SHOWN_MS = 10_000;
+
+    private final ClusterMetadata metadata;
+    private final ClusterForUsers ports;
+
+    public Accounts(ClusterMetadata metadata, ClusterForUsers ports) {
+        this.metadata = metadata;
+        this.ports = ports;
+    }
+
+    public AccessImage users() {
+        return metadata.image().access();
+    }
+
+    public boolean isSupported() {
+        return metadata.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.ACCOUNTS;
+    }
+
+    /** Acts without a permission check. The history names the caller. */
+    public AccessAdmin as(Caller caller) {
+        return ports.accessAdmin(Access.toEverything(caller));
+    }
+
+    public CompletableFuture<Answer<Done>> change(Caller caller, AccessChange change) {
+        if (!isSupported()) {
+            return CompletableFuture.completedFuture(
+                    Answer.refused(
+                            Rejection.UNSUPPORTED_VERSION,
+                            "this operation requires %s level %d: upgrade all nodes, then raise the level"
+                                    .formatted(RulesLevels.FEATURE, RulesLevels.ACCOUNTS)));
+        }
+        return as(caller).change(change);
+    }
+
+    /** Waits until this gateway's metadata shows the change, and returns whether it does. */
+    public boolean changeAndAwait(
+            Caller caller, AccessChange change, Predicate<AccessImage> isShown) {
+        return change(caller, change).join() instanceof Answer.Given<Done>
+                && metadata.await(image -> isShown.test(image.access()), SHOWN_MS).join();
+    }
+}
