@@ -353,10 +353,9 @@ class CredentialLifecycleTest {
     @Test
     void theLastAdministratorAndExistingPasswordsAreProtected() throws Exception {
         var add =
-                request(0, ADMIN, "PUT", V3 + "/users/admin", "{\"password\":\"another\"}")
-                        .header("If-None-Match", "*");
+                request(0, ADMIN, "PUT", V3 + "/users/admin?create_only=true", "{\"password\":\"another\"}");
 
-        assertThat(HTTP.send(add.build(), BodyHandlers.discarding()).statusCode()).isEqualTo(412);
+        assertThat(HTTP.send(add.build(), BodyHandlers.discarding()).statusCode()).isEqualTo(409);
         assertThat(send(0, ADMIN, "DELETE", V3 + "/users/admin", "").statusCode()).isEqualTo(409);
         assertThat(
                         send(

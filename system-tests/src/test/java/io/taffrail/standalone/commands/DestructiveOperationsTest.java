@@ -54,7 +54,7 @@ class DestructiveOperationsTest {
     /** Writes that only add data, or that affect only the caller's own session or consumer. */
     private static final Pattern HARMLESS_ROUTES =
             Pattern.compile(
-                    "POST /topics/.*|PUT /topics/.*/table/.*|POST /(tokens|transactions)|POST /(subjects|compatibility)/.*|\\w+ /consumers/.*|POST /ui/v1/(sql|topics/.*/follow)|\\w+ /ui/v1/session|POST /v3/clusters/[^/]+/(acls|acls:batch|api-keys|quorum/voters|topics|topics/[^/]+/records(:batch)?)");
+                    "POST /topics/.*|PUT /topics/.*/table/.*|POST /(tokens|transactions)|POST /(subjects|compatibility)/.*|\\w+ /consumers/.*|POST /ui/v1/(sql|topics/.*/follow)|\\w+ /ui/v1/session|PUT .*/user-groups/.*|POST .*/account/password|POST /v3/clusters/[^/]+/(acls|acls:batch|api-keys|quorum/voters|topics|topics/[^/]+/records(:batch)?)");
 
     private static final Pattern HARMLESS_COMMANDS =
             Pattern.compile(
@@ -371,6 +371,7 @@ class DestructiveOperationsTest {
                 node.call("DELETE", fill("/contexts/.$N/subjects/s?permanent=true"), "");
             }
             case "user" -> node.call("PUT", fill("users/$N"), "{'password':'s3cret'}");
+            case "member" -> node.call("PUT", fill("user-groups/$N/members/$N"), "");
             case "acl" -> allow(name, "READ", "TOPIC", "t");
             case "key" ->
                     keyId =

@@ -58,16 +58,12 @@ public final class UsersController {
                         .toList());
     }
 
-    /** Gives a user a password, who need not have had one. Sessions of the old one end. */
+    /** Creates a user or changes the password. With create_only=true, an existing user gets 409. */
     @PutMapping("/{user}")
     ResponseEntity<Void> put(
             @PathVariable("cluster") String clusterId,
             @PathVariable("user") String user,
-            @Parameter(
-                            description =
-                                    "With *, an existing user is not overwritten: the response is 412.")
-                    @RequestHeader(name = HttpHeaders.IF_NONE_MATCH, required = false)
-                    @Nullable String ifNoneMatch,
+            HttpServletRequest request,
             @RequestBody Requests.NewPassword asked) {
         cluster.image(clusterId);
         String password = asked.password();
@@ -75,16 +71,10 @@ public final class UsersController {
             throw Cluster.invalid("The field password is required and must not be empty.");
         }
         Map<String, ScramCredential> before = cluster.image().access().credentials(user);
-        if (ifNoneMatch != null && !ifNoneMatch.strip().equals("*")) {
-            throw Cluster.invalid(
-                    "If-None-Match " + ifNoneMatch + " is not supported here. Use *.");
-        }
-        if (ifNoneMatch != null && !before.isEmpty()) {
+        if (PlanRequest.flag(request, "create_only") && !before.isEmpty()) {
             throw new ProblemException(
                     new Problem(
-                            412,
-                            412,
-                            "precondition-failed",
+                            409, 409, "conflict",
                             "User exists",
                             "User " + user + " already exists. Change the password instead.",
                             false));

@@ -54,7 +54,7 @@ public final class DestructiveRoutes extends HttpFilter {
             DELETE /mode/{subject} recursive
             DELETE /contexts/{context}
             DELETE /v3/clusters/{cluster}/acls resource_type resource_name pattern_type principal host operation permission
-            PUT    /v3/clusters/{cluster}/users/{user}
+            PUT    /v3/clusters/{cluster}/users/{user} create_only
             DELETE /v3/clusters/{cluster}/users/{user} force
             DELETE /v3/clusters/{cluster}/user-groups/{group}/members/{user}
             DELETE /v3/clusters/{cluster}/api-keys/{id}

@@ -56,7 +56,7 @@ class IssuedTokensTest {
 
     private static JWTClaimsSet.Builder claims() {
         return new JWTClaimsSet.Builder()
-                .issuer(ISSUER)
+                .issueTime(new Date()).issuer(ISSUER)
                 .audience("taffrail")
                 .claim("login", "root")
                 .expirationTime(Date.from(SOON));
