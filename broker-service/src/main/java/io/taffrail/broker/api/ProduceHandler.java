@@ -52,6 +52,9 @@ final class ProduceHandler implements ApiHandler {
     private static final int NEW_LEADERS_FROM = 10;
     private static final short ALL = -1;
 
+    /** The timeout of a request with acks=0 has no meaning, and may be 0. */
+    private static final int UNACKNOWLEDGED_MS = 30_000;
+
     private final Partitions partitions;
     private final Supplier<MetadataImage> images;
     private final RecentRefusals refusals;
@@ -152,7 +155,9 @@ final class ProduceHandler implements ApiHandler {
                 new PendingAppend(
                         new AppendRequest(records, origin, exchange.peer()),
                         acksOf(request),
-                        exchange.receivedNs() + request.timeoutMs() * 1_000_000L,
+                        exchange.receivedNs()
+                                + (request.acks() == 0 ? UNACKNOWLEDGED_MS : request.timeoutMs())
+                                        * 1_000_000L,
                         exchange.frame()::release,
                         result -> production.onResult(answer, partition, result),
                         null,
@@ -165,12 +170,9 @@ final class ProduceHandler implements ApiHandler {
                                 : null));
     }
 
+    /** With acks=0, the connection's next request of another kind still waits for the write. */
     private static Acks acksOf(ProduceRequestData request) {
-        return switch (request.acks()) {
-            case 0 -> Acks.NONE;
-            case 1 -> Acks.LEADER;
-            default -> Acks.ALL;
-        };
+        return request.acks() == ALL ? Acks.ALL : Acks.LEADER;
     }
 
     /**

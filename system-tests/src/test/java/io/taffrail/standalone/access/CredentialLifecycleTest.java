@@ -353,7 +353,12 @@ class CredentialLifecycleTest {
     @Test
     void theLastAdministratorAndExistingPasswordsAreProtected() throws Exception {
         var add =
-                request(0, ADMIN, "PUT", V3 + "/users/admin?create_only=true", "{\"password\":\"another\"}");
+                request(
+                        0,
+                        ADMIN,
+                        "PUT",
+                        V3 + "/users/admin?create_only=true",
+                        "{\"password\":\"another\"}");
 
         assertThat(HTTP.send(add.build(), BodyHandlers.discarding()).statusCode()).isEqualTo(409);
         assertThat(send(0, ADMIN, "DELETE", V3 + "/users/admin", "").statusCode()).isEqualTo(409);

@@ -62,7 +62,7 @@ final class Appender {
         this.state = state;
         this.validator = validator;
         this.admission = new Admission(validator);
-        this.producers = new ProducerCheck(state);
+        this.producers = new ProducerCheck(state, validator.delayedProducers());
         this.jitterSeed = state.directory.toString().hashCode();
     }
 

@@ -10,6 +10,7 @@ import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Awaited;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.DelayedProducers;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.BatchHeader;
@@ -42,12 +43,14 @@ final class ProducerCheck {
                             "the broker has no memory for the state of another producer (pool producer_state): retry, reuse producers instead of creating new ones, or increase TAFFRAIL_HEAP"));
 
     private final LogState state;
+    private final DelayedProducers delayed;
     private final BatchHeader header = new BatchHeader();
 
     /** Of this turn: what else they send comes after the batch that is to be confirmed. */
     private final Set<Long> unconfirmedProducers = new HashSet<>();
 
-    ProducerCheck(LogState state) {
+    ProducerCheck(LogState state, DelayedProducers delayed) {
+        this.delayed = delayed;
         this.state = state;
     }
 
@@ -78,7 +81,9 @@ final class ProducerCheck {
         if (isBehindUnconfirmed) {
             return unconfirmed();
         }
-        if (request.origin().isClient() && !state.producers.hasRoomFor(header.producerId())) {
+        boolean isNew =
+                request.origin().isClient() && state.producers.entryOf(header.producerId()) == null;
+        if (isNew && delayed.delays(state.directory, header, state.producers.hasRoom())) {
             return NO_MEMORY;
         }
         return switch (state.producers.check(header)) {

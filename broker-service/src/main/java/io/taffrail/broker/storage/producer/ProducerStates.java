@@ -73,9 +73,9 @@ public final class ProducerStates {
         this.memory = memory;
     }
 
-    /** Whether the broker has memory for that producer's state. */
-    public boolean hasRoomFor(long producerId) {
-        return !memory.isExhausted() || entries.containsKey(producerId);
+    /** Whether the broker has memory for the state of another producer. */
+    public boolean hasRoom() {
+        return !memory.isExhausted();
     }
 
     private void charge() {

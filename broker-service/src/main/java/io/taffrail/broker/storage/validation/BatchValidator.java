@@ -32,6 +32,7 @@ public final class BatchValidator {
     private final BatchHeader header = new BatchHeader();
     private final HeapLimits heap;
     private final SharedPool producerMemory;
+    private final DelayedProducers delayedProducers = new DelayedProducers();
     private final BatchReader reader;
 
     private final BatchRecompressor recompressor = new BatchRecompressor();
@@ -320,6 +321,10 @@ public final class BatchValidator {
                         + ": increase them on the topic, or send smaller batches"
                         + "; TAFFRAIL_HEAP also limits it, to "
                         + heap.appendedBatchBytes());
+    }
+
+    public DelayedProducers delayedProducers() {
+        return delayedProducers;
     }
 
     public SharedPool producerMemory() {

@@ -45,7 +45,11 @@ class LogUnderLoadTest {
         at.log.tidy(DAY_MS, NOW_MS + 300_000);
         assertThat(((Appended) at.append(idempotent(2, 0, 0, 1))).isDuplicate()).isTrue();
         at.log.tidy(DAY_MS, NOW_MS + 600_000);
+        // The batch that was in flight behind the rejected one does not overtake it.
+        assertThat(((Refused) at.append(idempotent(5, 0, 1, 1))).rejected().reason().isRetriable())
+                .isTrue();
         assertThat(at.append(idempotent(5, 0, 0, 1))).isInstanceOf(Appended.class);
+        assertThat(at.append(idempotent(5, 0, 1, 1))).isInstanceOf(Appended.class);
         at.log.close();
         assertThat(at.producerMemory.takenBytes()).isZero();
     }

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 public record QuotaEntity(@Nullable String user, @Nullable String clientId, @Nullable String ip)
         implements Comparable<QuotaEntity> {
 
+    private static final int CLIENT_ID_KEPT = 128;
+
     /** In place of a name: all that have no quota of their own. */
     public static final String DEFAULT = "";
 
@@ -28,12 +30,19 @@ public record QuotaEntity(@Nullable String user, @Nullable String clientId, @Nul
                 var sharers =
                         new QuotaEntity(
                                 entity.user == null ? null : user,
-                                entity.clientId == null ? null : clientId,
+                                entity.clientId == null ? null : shortened(clientId),
                                 null);
                 return new QuotaLimit(sharers, value);
             }
         }
         return null;
+    }
+
+    /** A node remembers it for as long as it counts the client's use. */
+    private static String shortened(String clientId) {
+        return clientId.length() <= CLIENT_ID_KEPT
+                ? clientId
+                : clientId.substring(0, CLIENT_ID_KEPT) + "#" + clientId.hashCode();
     }
 
     /** The same for an address. */

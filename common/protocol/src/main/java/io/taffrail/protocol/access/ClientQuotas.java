@@ -27,6 +27,12 @@ public final class ClientQuotas {
     /** The longest wait at once for what a client cannot foresee, as in Kafka. */
     private static final long SHORT_WAIT_MS = 1_000;
 
+    /** Beyond this many recent clients, additional ones share one quota. */
+    private static final int USES_MAX = 20_000;
+
+    private static final QuotaEntity OVERFLOW = new QuotaEntity(null, null, null);
+    private static final long WINDOW_MS = TimeUnit.SECONDS.toMillis(QuotaUse.FULL_SECONDS + 1);
+
     private final Supplier<AccessImage> quotas;
     private final Map<Counted, QuotaUse> uses = new ConcurrentHashMap<>();
     private final AtomicLong cleanedMs = new AtomicLong();
@@ -91,8 +97,11 @@ public final class ClientQuotas {
 
     private QuotaUse use(QuotaLimit limit, QuotaKey key, long nowMs) {
         forgetIdle(nowMs);
-        return uses.computeIfAbsent(
-                new Counted(key, limit.sharers()), _ -> QuotaUse.of(key, nowMs));
+        var counted = new Counted(key, limit.sharers());
+        if (uses.size() >= USES_MAX && !uses.containsKey(counted)) {
+            counted = new Counted(key, OVERFLOW);
+        }
+        return uses.computeIfAbsent(counted, _ -> QuotaUse.of(key, nowMs));
     }
 
     private long count(@Nullable QuotaLimit limit, QuotaKey key, double amount, long nowMs) {
@@ -108,8 +117,10 @@ public final class ClientQuotas {
 
     private void forgetIdle(long nowMs) {
         long lastMs = cleanedMs.get();
-        if (Math.abs(nowMs - lastMs) >= CLEAN_MS && cleanedMs.compareAndSet(lastMs, nowMs)) {
-            uses.values().removeIf(use -> use.idleMs(nowMs) >= IDLE_MS);
+        boolean isCrowded = uses.size() >= USES_MAX / 2;
+        if (Math.abs(nowMs - lastMs) >= (isCrowded ? SHORT_WAIT_MS : CLEAN_MS)
+                && cleanedMs.compareAndSet(lastMs, nowMs)) {
+            uses.values().removeIf(use -> use.idleMs(nowMs) >= (isCrowded ? WINDOW_MS : IDLE_MS));
         }
     }
 

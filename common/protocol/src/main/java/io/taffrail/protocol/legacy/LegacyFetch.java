@@ -234,6 +234,8 @@ final class LegacyFetch implements ApiHandler {
     }
 
     private static void share(FetchRequestData request, int bytesMax) {
+        // One partition with a backlog could otherwise never reach the minimum.
+        request.setMinBytes(Math.min(bytesMax, request.minBytes()));
         for (FetchTopic topic : request.topics()) {
             for (FetchPartition partition : topic.partitions()) {
                 partition.setPartitionMaxBytes(Math.min(bytesMax, partition.partitionMaxBytes()));

@@ -6,6 +6,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
@@ -208,6 +209,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof IdleStateEvent && unanswered.isEmpty()) {
             channel.close();
+        } else if (event instanceof ChannelInputShutdownEvent) {
+            intake.onInputEnded();
         } else if (event instanceof SslHandshakeCompletionEvent encrypted
                 && encrypted.isSuccess()) {
             signIn.onEncrypted(channel.pipeline().get(SslHandler.class).engine().getSession());
@@ -287,7 +290,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         while (!unanswered.isEmpty() && unanswered.peek().isDone()) {
             Exchange exchange = unanswered.remove();
             ApiMessage response = exchange.response();
-            if (response != null) {
+            if (response != null && !refused) {
                 write(exchange, response);
                 noteAnswer();
             }
@@ -315,7 +318,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private void write(Exchange exchange, ApiMessage response) {
         try {
-            outbound.write(exchange, response, isInternal());
+            if (!outbound.write(exchange, response, isInternal())) {
+                refuse(
+                        "there is no memory for its response to "
+                                + exchange.api().name()
+                                + ", because other clients are not reading theirs: retry, or increase TAFFRAIL_HEAP and TAFFRAIL_DIRECT_MEMORY");
+            }
         } catch (RuntimeException failure) {
             LOG.error(
                     "cannot write the response to {} v{}",

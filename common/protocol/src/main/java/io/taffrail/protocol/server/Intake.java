@@ -10,8 +10,14 @@ import io.taffrail.protocol.server.Reservations.Lease;
 import io.taffrail.protocol.wire.FrameReader;
 import io.taffrail.protocol.wire.MalformedFrame;
 import java.util.Objects;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListTransactionsRequestData;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +34,12 @@ final class Intake implements FrameReader.Gate {
     /** One request may use this fraction of the heap, and then runs alone. */
     private static final int REQUEST_HEAP_DIVISOR = 4;
 
+    /** Disconnected clients may leave input of this many times the pool for socket buffers. */
+    private static final int LEFT_INPUT_FACTOR = 4;
+
+    /** At most this many requests for a whole listing run at once. */
+    private static final int LISTINGS_MAX = 8;
+
     private final Connection connection;
     private final Channel channel;
     private final RequestParser parser;
@@ -42,6 +54,7 @@ final class Intake implements FrameReader.Gate {
     private @Nullable ByteBuf held;
     private boolean awaitsResponseRoom;
     private boolean isStopped;
+    private boolean hasInputEnded;
     private int bufferedBytes;
 
     /** The memory of a request, until its response is written. */
@@ -77,6 +90,11 @@ final class Intake implements FrameReader.Gate {
         if (!channel.isActive()) {
             dropHeld();
         }
+        if (hasInputEnded && apiKey != ApiKeys.PRODUCE.id && held == null && !frames.isPending()) {
+            // It is read only to reach the writes behind it.
+            frameLease = frames.take(framePool(frameBytes, apiKey), frameBytes);
+            return frameLease != null;
+        }
         boolean isTurn = frames.isPending() || !channel.isActive() || connection.isReadyFor(apiKey);
         if (held != null || !isTurn) {
             return false;
@@ -97,12 +115,29 @@ final class Intake implements FrameReader.Gate {
     public void onIdle(boolean isNowStopped, int nowBufferedBytes) {
         if (isStopped != isNowStopped) {
             isStopped = isNowStopped;
-            channel.config().setAutoRead(!isStopped);
+            channel.config().setAutoRead(!isStopped && !hasInputEnded);
         }
         memory.pool(Use.SOCKET_BUFFERS).add(nowBufferedBytes - bufferedBytes);
         bufferedBytes = nowBufferedBytes;
         if (arriving() != null) {
             connection.watchMemory();
+        }
+        if (hasInputEnded && !isStopped && held == null) {
+            channel.close();
+        }
+    }
+
+    /** The client has closed its side. The connection stays until its complete writes have run. */
+    void onInputEnded() {
+        hasInputEnded = true;
+        connection.unanswered().forEach(Exchange::interrupt);
+        SharedPool buffers = memory.pool(Use.SOCKET_BUFFERS);
+        if (bufferedBytes > 0 && buffers.takenBytes() > LEFT_INPUT_FACTOR * buffers.bytesMax()) {
+            connection.refuse(
+                    "it disconnected before its requests had memory, and too many others have, too: %d bytes of requests are discarded"
+                            .formatted(bufferedBytes));
+        } else {
+            connection.frames().resume();
         }
     }
 
@@ -131,7 +166,7 @@ final class Intake implements FrameReader.Gate {
         if (frame != null && !awaitsResponseRoom && !heap.isWaiting()) {
             dispatch(frame);
         }
-        if (isStopped) {
+        if (isStopped || hasInputEnded) {
             connection.frames().resume();
         }
     }
@@ -154,18 +189,27 @@ final class Intake implements FrameReader.Gate {
         }
         // A producer with acks=0 may disconnect right after sending. Any other client retries.
         boolean isWanted =
-                channel.isActive()
+                (channel.isActive() && !hasInputEnded)
                         || parsed.request() instanceof ProduceRequestData produce
                                 && produce.acks() == 0;
         if (!isWanted || connection.isEnding()) {
             dropHeld();
+            if (parsed.request() instanceof ProduceRequestData) {
+                connection.end();
+            }
             return;
         }
         if (!isInternal && mayHaveLargeResponse(parsed) && !hasResponseRoom()) {
             return;
         }
         SharedPool pool = memory.pool(isInternal ? Use.INTERNAL_DECODED : Use.DECODED_REQUESTS);
-        Lease heapLease = heap.take(pool, parsed.heapBytes());
+        Lease heapLease =
+                heap.take(
+                        pool,
+                        parsed.heapBytes()
+                                + (!isInternal && isListing(parsed.request())
+                                        ? pool.bytesMax() / LISTINGS_MAX
+                                        : 0));
         if (heapLease != null) {
             Lease lease = Objects.requireNonNull(frameLease);
             held = null;
@@ -184,6 +228,21 @@ final class Intake implements FrameReader.Gate {
         boolean isPooled = leases.frame().isPooled();
         connection.handle(
                 parsed, isPooled ? new LeasedFrame(frame, leases.frame()) : frame, leases);
+    }
+
+    /** A small request whose response a coordinator computes later, and which can be very large. */
+    private static boolean isListing(ApiMessage request) {
+        return switch (request) {
+            case OffsetFetchRequestData fetch ->
+                    fetch.topics() == null
+                            || fetch.groups().stream().anyMatch(group -> group.topics() == null);
+            case DescribeGroupsRequestData _,
+                    ConsumerGroupDescribeRequestData _,
+                    ListGroupsRequestData _,
+                    ListTransactionsRequestData _ ->
+                    true;
+            default -> false;
+        };
     }
 
     private static boolean mayHaveLargeResponse(Parsed parsed) {

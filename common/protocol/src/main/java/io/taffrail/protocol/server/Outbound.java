@@ -1,6 +1,9 @@
 package io.taffrail.protocol.server;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCountUtil;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.memory.NodeMemory.Use;
 import io.taffrail.kernel.memory.SharedPool;
@@ -13,6 +16,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * the event loop.
  */
 final class Outbound {
+
+    /** With TLS, records pass through memory: a piece of the file, and that piece encrypted. */
+    private static final int ENCRYPTED_PIECES_BYTES = 128 * 1024;
 
     private final Channel channel;
     private final NodeMemory memory;
@@ -31,7 +37,8 @@ final class Outbound {
         this.pool = memory.pool(Use.RESPONSES);
     }
 
-    void write(Exchange exchange, ApiMessage response, boolean isInternal) {
+    /** Returns false, and writes nothing, if slow clients already hold far more than the pool. */
+    boolean write(Exchange exchange, ApiMessage response, boolean isInternal) {
         if (chargedBytes == 0) {
             pool = memory.pool(isInternal ? Use.INTERNAL_RESPONSES : Use.RESPONSES);
         }
@@ -44,7 +51,13 @@ final class Outbound {
                         exchange.correlationId(),
                         response,
                         mayCopy);
-        long bytes = FrameWriter.memoryOf(parts);
+        boolean isCopied = parts.size() > 1 && channel.pipeline().get(SslHandler.class) != null;
+        long bytes = FrameWriter.memoryOf(parts) + (isCopied ? ENCRYPTED_PIECES_BYTES : 0);
+        // Responses that were computed at the same time all passed the check for room.
+        if (!isInternal && bytes > Reservations.OWN_BYTES && pool.freeBytes() < -pool.bytesMax()) {
+            parts.forEach(ReferenceCountUtil::release);
+            return false;
+        }
         unsentBytes += bytes;
         int last = parts.size() - 1;
         for (int i = 0; i < last; i++) {
@@ -62,6 +75,7 @@ final class Outbound {
                         channel.eventLoop().execute(onDrained);
                     }
                 });
+        return true;
     }
 
     /** What the socket accepts at once never touches the pool. */
@@ -83,6 +97,17 @@ final class Outbound {
     }
 
     boolean keepsOthersWaiting() {
-        return chargedBytes > 0 && pool.waitingCount() > 0;
+        return chargedBytes > 0 && pool.isExhausted();
+    }
+
+    /** Changes whenever the socket has accepted more. Promises report nothing finer with TLS. */
+    List<Long> progress() {
+        ChannelOutboundBuffer queue = channel.unsafe().outboundBuffer();
+        return queue == null
+                ? List.of()
+                : List.of(
+                        (long) System.identityHashCode(queue.current()),
+                        queue.currentProgress(),
+                        queue.totalPendingWriteBytes());
     }
 }

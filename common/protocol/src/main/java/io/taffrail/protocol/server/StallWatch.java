@@ -1,6 +1,7 @@
 package io.taffrail.protocol.server;
 
 import io.taffrail.protocol.server.Reservations.Lease;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -12,18 +13,47 @@ import org.jspecify.annotations.Nullable;
 final class StallWatch {
 
     private static final long TICK_MS = 250;
-    private static final int TICKS_MAX = 8;
 
-    /** A large request gets one more tick for each of these. */
-    private static final int BYTES_PER_TICK = 1 << 20;
+    /** A sender has stalled when a second brings less than this. */
+    private static final int SENT_BYTES_MIN = 16 * 1024;
+
+    private static final int SENDER_TICKS = 4;
+
+    /** Longer, because a socket reports progress only when much of its buffer is free. */
+    private static final int READER_TICKS = 12;
+
+    /** For one request or response, however steady its progress: less than a request timeout. */
+    private static final int TOTAL_TICKS = 80;
 
     private final Connection connection;
     private final Intake intake;
     private final Outbound outbound;
     private boolean isRunning;
     private @Nullable Lease arriving;
-    private int arrivingTicks;
-    private int backlogTicks;
+    private int missingBytes;
+    private List<Long> sent = List.of();
+    private final Patience sender = new Patience(SENDER_TICKS);
+    private final Patience reader = new Patience(READER_TICKS);
+
+    private static final class Patience {
+        private final int stalledMax;
+        private int stalled;
+        private int total;
+
+        Patience(int stalledMax) {
+            this.stalledMax = stalledMax;
+        }
+
+        boolean runsOut(boolean hasProgressed, boolean keepsOthersWaiting) {
+            stalled = hasProgressed ? 0 : stalled + 1;
+            return keepsOthersWaiting && (stalled >= stalledMax || ++total > TOTAL_TICKS);
+        }
+
+        void reset() {
+            stalled = 0;
+            total = 0;
+        }
+    }
 
     StallWatch(Connection connection, Intake intake, Outbound outbound) {
         this.connection = connection;
@@ -40,25 +70,31 @@ final class StallWatch {
     }
 
     void onBacklogSent() {
-        backlogTicks = 0;
+        reader.reset();
     }
 
     private void tick() {
         isRunning = false;
         Lease now = intake.arriving();
-        arrivingTicks = Objects.equals(now, arriving) ? arrivingTicks : 0;
-        arriving = now;
-        if (now != null
-                && now.keepsOthersWaiting()
-                && ++arrivingTicks > TICKS_MAX + now.bytes() / BYTES_PER_TICK) {
+        int missing = connection.frames().missingBytes();
+        if (!Objects.equals(now, arriving)) {
+            arriving = now;
+            missingBytes = missing;
+            sender.reset();
+        }
+        boolean hasSent = missingBytes - missing >= SENT_BYTES_MIN;
+        missingBytes = hasSent ? missing : missingBytes;
+        if (now != null && sender.runsOut(hasSent, now.keepsOthersWaiting())) {
             connection.refuse(
                     "its request of %d bytes is arriving too slowly, and other clients are waiting for that memory: send smaller requests, or increase TAFFRAIL_DIRECT_MEMORY"
                             .formatted(now.bytes()));
             return;
         }
-        if (outbound.keepsOthersWaiting() && ++backlogTicks > TICKS_MAX) {
+        List<Long> sentBefore = sent;
+        sent = outbound.progress();
+        if (reader.runsOut(!sent.equals(sentBefore), outbound.keepsOthersWaiting())) {
             connection.refuse(
-                    "it is not reading its responses, and other clients are waiting for their %d bytes of memory: fetch less at once, or increase TAFFRAIL_HEAP and TAFFRAIL_DIRECT_MEMORY"
+                    "it is reading its responses too slowly, and other clients need their %d bytes of memory: fetch less at once, or increase TAFFRAIL_HEAP and TAFFRAIL_DIRECT_MEMORY"
                             .formatted(outbound.backlogBytes()));
             return;
         }

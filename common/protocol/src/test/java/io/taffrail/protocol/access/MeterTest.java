@@ -144,6 +144,19 @@ class MeterTest {
         }
     }
 
+    @Test
+    void theUseOfEverNewClientIdsIsRememberedWithinALimit() {
+        limit(new QuotaEntity(null, "", null), QuotaKey.PRODUCER_BYTE_RATE, 1_000);
+        var quotas = new ClientQuotas(() -> image);
+
+        for (int i = 0; i < 30_000; i++) {
+            quotas.count("alice", "client-" + i, QuotaKey.PRODUCER_BYTE_RATE, 1, 0);
+        }
+        assertThat(quotas.size()).isEqualTo(20_001);
+        quotas.count("alice", "later", QuotaKey.PRODUCER_BYTE_RATE, 1, 11_000);
+        assertThat(quotas.size()).isOne();
+    }
+
     private void limit(QuotaEntity entity, QuotaKey key, double value) {
         image = image.with(entity, key.wireName(), value);
     }

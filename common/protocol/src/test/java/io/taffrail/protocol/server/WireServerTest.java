@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.netty.channel.epoll.Epoll;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.memory.NodeMemory.Use;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -21,6 +20,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -332,15 +332,32 @@ class WireServerTest {
 
     @Test
     void writesWithoutAcknowledgementThatPrecedeADisconnectAreAllHandled() throws IOException {
-        assumeTrue(Epoll.isAvailable(), "only epoll reports a disconnect before its input is read");
+        // The requests have to wait for memory beyond the disconnect.
+        SharedPool pool = memory.pool(Use.PRODUCE_SMALL);
+        pool.add(pool.bytesMax());
         try (var client = new Client(server.port())) {
             // Three times the requests that a connection may have in flight.
             for (int i = 0; i < 100; i++) {
                 ByteBuffer request = produce(i);
-                client.send(request.putShort(request.limit() - 10, (short) 0));
+                request.putShort(request.limit() - 10, (short) 0);
+                client.sendPart(i == 0 ? 10_000 : 100, request, 10);
+                client.sendRest();
             }
         }
-        await().until(() -> held.exchanges.size() == 100);
+        await().until(() -> pool.waitingCount() == 1);
+        pool.release(pool.bytesMax());
+
+        var handled = new AtomicInteger();
+        await().until(() -> {
+            for (Exchange each = held.exchanges.poll();
+                    each != null;
+                    each = held.exchanges.poll()) {
+                handled.incrementAndGet();
+                each.respondNothing();
+            }
+            return handled.get() == 100;
+        });
+        await().until(() -> server.connectionCount() == 0);
     }
 
     @Test

@@ -136,12 +136,13 @@ final class Shard<Q extends ShardRequest<?>, E> {
                         call.reply().complete(Answer.refused(refusals.late()));
                         return;
                     }
-                    if (!memory.admits(machine.growth(call.request()), ports.clock().nowMs())) {
+                    if (!memory.admits(machine.growth(call.request()))) {
                         call.reply().complete(Answer.refused(refusals.noMemory()));
                         return;
                     }
                     open.add(call.reply());
                     loop.run(() -> machine.handle(call, turn));
+                    memory.countUnwritten(machine.unwrittenBytes());
                 },
                 () -> call.reply().complete(Answer.refused(refusalOfInactive())));
     }
@@ -171,6 +172,7 @@ final class Shard<Q extends ShardRequest<?>, E> {
     private void expire(Object timer) {
         if (isActive()) {
             loop.run(() -> machine.expire(timer, turn));
+            memory.countUnwritten(machine.unwrittenBytes());
         } else {
             overdue.add(timer);
         }

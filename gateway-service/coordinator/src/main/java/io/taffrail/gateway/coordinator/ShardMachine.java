@@ -23,6 +23,11 @@ public interface ShardMachine<Q extends ShardRequest<?>, E> {
         return null;
     }
 
+    /** The memory of state that no entry of the log accounts for. */
+    default long unwrittenBytes() {
+        return 0;
+    }
+
     /** A timer of {@link Turn#schedule} has run out. */
     void expire(Object timer, Turn<E> turn);
 

@@ -2,10 +2,8 @@ package io.taffrail.gateway.coordinator;
 
 import io.taffrail.kernel.memory.SharedPool;
 import java.nio.ByteBuffer;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +21,8 @@ final class ShardMemory {
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 
-    private record Unwritten(long untilMs, long bytes) {}
-
     private final SharedPool pool;
-    private final PriorityQueue<Unwritten> unwritten =
-            new PriorityQueue<>(Comparator.comparingLong(Unwritten::untilMs));
+    private long unwrittenBytes;
     private Map<Long, Integer> bytesByKey = new HashMap<>();
     private long takenBytes;
 
@@ -47,28 +42,22 @@ final class ShardMemory {
     }
 
     /** Whether there is memory for a request; null is one that adds nothing. */
-    boolean admits(@Nullable Growth growth, long nowMs) {
-        while (!unwritten.isEmpty() && unwritten.element().untilMs() <= nowMs) {
-            add(-unwritten.remove().bytes());
-        }
-        if (growth == null) {
-            return true;
-        }
-        long keptBytes = growth.isMember() ? 0 : pool.bytesMax() / MEMBERS_DIVISOR;
-        if (pool.freeBytes() - growth.unwrittenBytes() <= keptBytes) {
-            return false;
-        }
-        if (growth.unwrittenBytes() > 0) {
-            unwritten.add(new Unwritten(nowMs + growth.unwrittenMs(), growth.unwrittenBytes()));
-            add(growth.unwrittenBytes());
-        }
-        return true;
+    boolean admits(@Nullable Growth growth) {
+        return growth == null
+                || pool.freeBytes() - growth.bytes()
+                        > (growth.isOfExisting() ? 0 : pool.bytesMax() / MEMBERS_DIVISOR);
+    }
+
+    /** See {@link ShardMachine#unwrittenBytes}. */
+    void countUnwritten(long bytes) {
+        add(bytes - unwrittenBytes);
+        unwrittenBytes = bytes;
     }
 
     /** The state was dropped. */
     void clear() {
         bytesByKey = new HashMap<>();
-        unwritten.clear();
+        unwrittenBytes = 0;
         add(-takenBytes);
     }
 

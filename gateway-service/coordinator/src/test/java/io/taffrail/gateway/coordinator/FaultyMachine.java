@@ -43,6 +43,11 @@ final class FaultyMachine<Q extends ShardRequest<?>, E> implements ShardMachine<
     }
 
     @Override
+    public long unwrittenBytes() {
+        return machine.unwrittenBytes();
+    }
+
+    @Override
     public void expire(Object timer, Turn<E> turn) {
         machine.expire(timer, turn);
     }

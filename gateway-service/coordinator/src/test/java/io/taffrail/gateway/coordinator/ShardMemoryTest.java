@@ -3,11 +3,13 @@ package io.taffrail.gateway.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Join;
+import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
+import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.kernel.memory.SharedPool;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -46,15 +48,52 @@ class ShardMemoryTest extends ShardsInMemory {
     }
 
     @Test
-    void unwrittenMembersCountUntilTheirSessionCanHaveEnded() {
-        var pool = new SharedPool(1_000);
-        var shard = new ShardMemory(pool);
+    void metadataCannotGrowBeyondThePoolInSmallSteps() throws Exception {
+        assign(ONE);
+        await().until(() -> commit(one, 1) instanceof Answer.Given);
 
-        assertThat(shard.admits(new Growth(true, 900, 45_000), 0)).isTrue();
-        assertThat(shard.admits(Growth.ENTRY, 1)).isFalse();
-        assertThat(shard.admits(new Growth(true, 50, 45_000), 1)).isTrue();
-        assertThat(shard.admits(new Growth(true, 900, 45_000), 1)).isFalse();
-        assertThat(shard.admits(null, 45_001)).isTrue();
-        assertThat(pool.takenBytes()).isZero();
+        for (int length = 0; length <= 4_000; length += 200) {
+            for (int group = 0; group < 10; group++) {
+                var offsets = List.of(new Offset(ORDERS, null, 1, -1, "x".repeat(length)));
+                ask(
+                                one,
+                                new Commit(
+                                        "g" + group,
+                                        "",
+                                        null,
+                                        -1,
+                                        -1,
+                                        Rejection.ILLEGAL_GENERATION,
+                                        offsets))
+                        .get();
+            }
+        }
+
+        assertThat(memory.takenBytes()).isBetween(15_000L, 20_000L);
+    }
+
+    @Test
+    void aRejectedJoinTakesNothingAndAMemberCountsWhileItWaits() throws Exception {
+        assign(ONE);
+        await().until(() -> commit(one, 1) instanceof Answer.Given);
+        long before = memory.takenBytes();
+
+        for (int i = 0; i < 10; i++) {
+            assertThat(refusal(ask(one, join("unknown")).get()))
+                    .isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+        }
+        assertThat(memory.takenBytes()).isEqualTo(before);
+
+        ask(one, join(""));
+        ask(one, join(""));
+        assertThat(refusal(ask(one, join("")).get()))
+                .isEqualTo(Rejection.COORDINATOR_NOT_AVAILABLE);
+    }
+
+    private static Join join(String memberId) {
+        var protocols = List.of(new OfferedProtocol("range", new OpaqueBytes(new byte[7_000])));
+        return new Join(
+                "members", memberId, null, "c", "/h", 45_000, 45_000, "custom", protocols, false,
+                false);
     }
 }

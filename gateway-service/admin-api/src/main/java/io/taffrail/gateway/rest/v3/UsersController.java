@@ -1,6 +1,5 @@
 package io.taffrail.gateway.rest.v3;
 
-import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
@@ -16,15 +15,12 @@ import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
-import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -74,7 +70,9 @@ public final class UsersController {
         if (PlanRequest.flag(request, "create_only") && !before.isEmpty()) {
             throw new ProblemException(
                     new Problem(
-                            409, 409, "conflict",
+                            409,
+                            409,
+                            "conflict",
                             "User exists",
                             "User " + user + " already exists. Change the password instead.",
                             false));

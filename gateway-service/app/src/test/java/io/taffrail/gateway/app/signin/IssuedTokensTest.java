@@ -56,7 +56,8 @@ class IssuedTokensTest {
 
     private static JWTClaimsSet.Builder claims() {
         return new JWTClaimsSet.Builder()
-                .issueTime(new Date()).issuer(ISSUER)
+                .issueTime(new Date())
+                .issuer(ISSUER)
                 .audience("taffrail")
                 .claim("login", "root")
                 .expirationTime(Date.from(SOON));

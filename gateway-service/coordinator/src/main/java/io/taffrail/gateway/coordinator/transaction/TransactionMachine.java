@@ -74,9 +74,11 @@ public final class TransactionMachine
 
     @Override
     public @Nullable Growth growth(TransactionRequest<?> request) {
-        boolean isNew =
-                request instanceof Begin && !transactions.containsKey(request.transactionalId());
-        return isNew ? Growth.ENTRY : null;
+        return switch (request) {
+            case Begin _ when !transactions.containsKey(request.transactionalId()) -> Growth.ENTRY;
+            case Add _ -> new Growth(true, 0);
+            default -> null;
+        };
     }
 
     private static void refuse(

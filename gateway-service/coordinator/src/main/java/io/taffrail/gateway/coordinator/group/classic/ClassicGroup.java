@@ -181,6 +181,10 @@ public final class ClassicGroup implements Membership {
         promisedIds.add(memberId);
     }
 
+    public int promisedCount() {
+        return promisedIds.size();
+    }
+
     boolean isPromised(String memberId) {
         return promisedIds.contains(memberId);
     }

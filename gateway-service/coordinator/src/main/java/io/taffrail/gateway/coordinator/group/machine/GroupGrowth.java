@@ -4,11 +4,16 @@ import io.taffrail.gateway.coordinator.Growth;
 import io.taffrail.gateway.coordinator.group.CommittedOffset;
 import io.taffrail.gateway.coordinator.group.Group;
 import io.taffrail.gateway.coordinator.group.GroupRequest;
+import io.taffrail.gateway.coordinator.group.classic.ClassicGroup;
+import io.taffrail.gateway.coordinator.group.classic.ClassicMember;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Join;
+import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Sync;
+import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
 import io.taffrail.gateway.coordinator.group.consumer.Heartbeat;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.CommitInTransaction;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Which requests add to the state of a group. Members that only keep working never do. */
@@ -17,12 +22,10 @@ final class GroupGrowth {
     private static final int MEMBER_BYTES = 512;
 
     /**
-     * Metadata may grow by this much from one commit to the next, as that of Kafka Streams does.
+     * Up to this length, the metadata of an offset may always change, as that of Kafka Streams
+     * does.
      */
-    private static final int METADATA_SLACK = 256;
-
-    /** The default of group.max.session.timeout.ms; a join with a longer one is usually invalid. */
-    private static final int UNWRITTEN_MS_MAX = 1_800_000;
+    private static final int METADATA_FREE = 256;
 
     private GroupGrowth() {}
 
@@ -31,24 +34,41 @@ final class GroupGrowth {
         return switch (request) {
             case Commit commit -> ofCommit(commit, group);
             case CommitInTransaction open -> ofCommit(open.commit(), group);
-            case Heartbeat heartbeat when heartbeat.memberEpoch() == Heartbeat.JOIN ->
-                    new Growth(hasHadMembers, 0, 0);
-            // A classic member is written only when its rebalance completes.
-            case Join join ->
+            case Heartbeat heartbeat
+                    when heartbeat.memberEpoch() == Heartbeat.JOIN
+                            || heartbeat.topicNames() != null && heartbeat.memberEpoch() > 0 ->
+                    new Growth(hasHadMembers, 0);
+            case Join join -> new Growth(hasHadMembers, MEMBER_BYTES + bytesOf(join.protocols()));
+            case Sync sync when !sync.assignments().isEmpty() ->
                     new Growth(
-                            hasHadMembers,
-                            bytesOf(join),
-                            Math.min(join.sessionTimeoutMs(), UNWRITTEN_MS_MAX));
+                            true,
+                            sync.assignments().values().stream()
+                                    .mapToLong(each -> each.bytes().length)
+                                    .sum());
             default -> null;
         };
     }
 
-    private static long bytesOf(Join join) {
-        return MEMBER_BYTES
-                + join.groupId().length()
-                + join.protocols().stream()
-                        .mapToLong(each -> each.name().length() + each.metadata().bytes().length)
-                        .sum();
+    /**
+     * A classic member is written only when its rebalance completes, and with one protocol only.
+     */
+    static long unwrittenBytes(@Nullable Group group) {
+        if (group == null || !(group.membership() instanceof ClassicGroup classic)) {
+            return 0;
+        }
+        long bytes = (long) MEMBER_BYTES * (classic.memberCount() + classic.promisedCount());
+        for (ClassicMember member : classic.members()) {
+            bytes += bytesOf(member.protocols());
+        }
+        return bytes;
+    }
+
+    private static long bytesOf(List<OfferedProtocol> protocols) {
+        long bytes = 0;
+        for (OfferedProtocol each : protocols) {
+            bytes += each.name().length() + each.metadata().bytes().length;
+        }
+        return bytes;
     }
 
     private static @Nullable Growth ofCommit(Commit commit, @Nullable Group group) {
@@ -61,7 +81,8 @@ final class GroupGrowth {
                                             offset.partition().topic(),
                                             offset.partition().partition());
             int metadataLength = offset.metadata() == null ? 0 : offset.metadata().length();
-            if (before == null || metadataLength > before.metadata().length() + METADATA_SLACK) {
+            if (before == null
+                    || metadataLength > Math.max(before.metadata().length(), METADATA_FREE)) {
                 return Growth.ENTRY;
             }
         }

@@ -25,6 +25,8 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetOpened;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetTimer;
 import io.taffrail.kernel.metadata.MetadataImage;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 public final class GroupMachine implements ShardMachine<GroupRequest<?>, GroupEntry> {
 
     private final Groups groups = new Groups();
+    private final Map<String, Long> unwrittenByGroup = new HashMap<>();
+    private long unwrittenBytes;
     private final GroupDirectory directory;
     private final ClassicProtocol classic;
     private final ConsumerProtocol consumer;
@@ -64,6 +68,25 @@ public final class GroupMachine implements ShardMachine<GroupRequest<?>, GroupEn
             case GroupRequest<?> other ->
                     throw new IllegalArgumentException("no protocol handles " + other);
         }
+        if (call.request() instanceof ClassicRequest.Join
+                || call.request() instanceof ClassicRequest.Leave
+                || call.request() instanceof ConsumerRequest<?>) {
+            recount(call.request().groupId());
+        }
+    }
+
+    private void recount(String groupId) {
+        long bytes = GroupGrowth.unwrittenBytes(groups.find(groupId));
+        Long before =
+                bytes == 0
+                        ? unwrittenByGroup.remove(groupId)
+                        : unwrittenByGroup.put(groupId, bytes);
+        unwrittenBytes += bytes - (before == null ? 0 : before);
+    }
+
+    @Override
+    public long unwrittenBytes() {
+        return unwrittenBytes;
     }
 
     @Override
@@ -74,7 +97,10 @@ public final class GroupMachine implements ShardMachine<GroupRequest<?>, GroupEn
     @Override
     public void expire(Object timer, Turn<GroupEntry> turn) {
         switch (timer) {
-            case ClassicTimer classicTimer -> classic.expire(classicTimer, turn);
+            case ClassicTimer classicTimer -> {
+                classic.expire(classicTimer, turn);
+                recount(classicTimer.groupId());
+            }
             case ConsumerTimer consumerTimer -> consumer.expire(consumerTimer, turn);
             case OffsetTimer _ -> expiry.expire(turn);
             default -> throw new IllegalArgumentException("no protocol sets " + timer);
