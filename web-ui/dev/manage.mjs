@@ -93,7 +93,7 @@ const STEPS = {
     const exported = readFileSync(file, "utf8");
     await button("Import").click();
     await choose(exported.replace('"partitions": 2', '"partitions": 1').replaceAll("\n", "\r\n"));
-    await dialog().getByText(/^line 5: topic orders has 2 partitions, and 1 is fewer/).waitFor();
+    await dialog().getByText(/^line 5: Topic orders has 2 partitions and cannot be reduced to 1/).waitFor();
     await choose(`\ufeff${exported.replace('"partitions": 2', '"partitions": 5').replace('"orders-copy"', '"orders-new"')}`);
     await dialog().getByRole("list", { name: "Changes" }).getByText("orders-new").waitFor();
   },

@@ -77,7 +77,7 @@ const PROMISES = {
     await seen(page, /“half past nine” is not a valid time. Try \d{4}-/);
     await page.getByRole("searchbox", { name: "Search records" }).fill("total=5");
     await page.keyboard.press("Enter");
-    await page.getByRole("alert").filter({ hasText: "write /total=5" }).waitFor();
+    await page.getByRole("alert").filter({ hasText: "use /total=5" }).waitFor();
   },
   "a search shows what it finds at once, stops, and goes on from there": async (open) => {
     const page = await open(list);

@@ -21,7 +21,7 @@ export function search(topic, query, response) {
   const expressions = query.getAll("search");
   const unclear = expressions.find((each) => HALF_CONDITION.test(each) && !/^(key|key_prefix|header\.[^=]+)=./.test(each));
   if (unclear !== undefined) {
-    const detail = `search=${unclear} is not a valid condition: write /${unclear} for a field of the value, or "${unclear}" in quotes for the text`;
+    const detail = `search=${unclear} is not a valid condition: use /${unclear} for a field of the value, or "${unclear}" in quotes for the text`;
     return void response.writeHead(400, { "Content-Type": "application/problem+json" }).end(JSON.stringify({ title: "Bad request", status: 400, detail }));
   }
   response.writeHead(200, { "Content-Type": "text/event-stream" });

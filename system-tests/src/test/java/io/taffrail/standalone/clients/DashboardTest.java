@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.admin.Admin;
@@ -51,8 +52,9 @@ class DashboardTest {
             await().atMost(WAIT).untilAsserted(() -> showsTheLoad(post("y".repeat(1_000))));
             await().atMost(WAIT).untilAsserted(this::showsTheReplicasAndWhatHappened);
             WebSocket socket = watchTheOverview();
-            await().atMost(WAIT).until(() -> !heard.isEmpty());
-            assertThat(heard.getFirst()).contains("\"type\":\"snapshot\"", "2 brokers up");
+            await().atMost(WAIT).until(() -> firstUpdate().isPresent());
+            assertThat(firstUpdate().orElseThrow())
+                    .contains("\"type\":\"snapshot\"", "2 brokers up");
 
             services.stopLast();
 
@@ -92,6 +94,11 @@ class DashboardTest {
         assertThat(Long.parseLong(partition.at("/endOffset").asString())).isPositive();
         assertThat(get("events?type=topic&q=orders").at("/items/0/text").asString())
                 .isEqualTo("Topic orders created (1 partition, replication factor 2)");
+    }
+
+    /** A heartbeat can arrive before the snapshot. */
+    private Optional<String> firstUpdate() {
+        return heard.stream().filter(frame -> !frame.contains("\"type\":\"beat\"")).findFirst();
     }
 
     private WebSocket watchTheOverview() {
