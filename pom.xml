@@ -285,7 +285,7 @@
       <properties><skipTests>true</skipTests></properties>
     </profile>
     <profile>
-      <!-- `-Pquick`: compile without the checkers, for the inner loop. `./test` never uses it. -->
+      <!-- `-Pquick`: compile without the checkers, for the inner loop. -->
       <id>quick</id>
       <build>
         <plugins>

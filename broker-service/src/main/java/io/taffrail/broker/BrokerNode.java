@@ -33,6 +33,8 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.SettingsWarnings;
+import io.taffrail.protocol.access.AuditTrail;
+import io.taffrail.protocol.access.AuditedHandler;
 import io.taffrail.protocol.api.TransactionPartitions;
 import io.taffrail.protocol.client.ClientConfig;
 import io.taffrail.protocol.client.NodeClient;
@@ -210,11 +212,12 @@ public final class BrokerNode implements AutoCloseable {
                             new TransactionPartitions(client, link::image, TRANSACTION_LANES),
                             clock,
                             new SplittableRandom(clock.nanoTime()));
+            var audits = AuditTrail.through(link);
             door =
                     BrokerDoor.open(
                             config,
-                            listener.guests(),
-                            handlers,
+                            AuditedHandler.around(listener.guests(), audits, clock),
+                            AuditedHandler.around(handlers, audits, clock),
                             link::image,
                             access,
                             clock,

@@ -47,7 +47,7 @@ public final class StandardOutput {
                     && Files.getAttribute(Path.of("/dev/stdout"), "unix:mode")
                             instanceof Integer mode
                     && (mode & FILE_TYPE) == FIFO;
-        } catch (IOException | UnsupportedOperationException e) {
+        } catch (IOException | RuntimeException notUnix) {
             return false;
         }
     }

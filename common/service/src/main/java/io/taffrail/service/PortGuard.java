@@ -1,5 +1,6 @@
 package io.taffrail.service;
 
+import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.access.ApiKey;
@@ -92,7 +93,9 @@ final class PortGuard extends HttpFilter implements GuardedHttp {
         Operation needed =
                 path.startsWith(SETTINGS) ? Operation.DESCRIBE_CONFIGS : Operation.DESCRIBE;
         var caller = new Caller(Principal.user(user), request.getRemoteAddr());
-        if (rules.of(caller).allowsOnCluster(needed)) {
+        Access access = rules.of(caller);
+        if (access.allowsOnCluster(needed)) {
+            request.setAttribute(Access.class.getName(), access);
             go(request, response, chain);
         } else {
             refuse(

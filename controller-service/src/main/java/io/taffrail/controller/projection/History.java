@@ -40,6 +40,11 @@ final class History {
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
+    // The widths of the columns in projection.sql.
+    private static final int NAME_MAX = 512;
+    private static final int TOPIC_MAX = 249;
+    private static final int PRINCIPAL_MAX = 1024;
+
     private History() {}
 
     static List<HistoryEvent> of(MetadataEntry entry, MetadataImage before) {
@@ -58,15 +63,20 @@ final class History {
                             entry.timeMs(),
                             told.kind(),
                             told.resourceType(),
-                            told.resourceName(),
-                            told.topic(),
+                            clipped(told.resourceName(), NAME_MAX),
+                            told.topic() == null ? null : clipped(told.topic(), TOPIC_MAX),
                             told.nodeId(),
-                            entry.principal(),
+                            clipped(entry.principal(), PRINCIPAL_MAX),
                             told.reason(),
                             json(told.before()),
                             json(told.after())));
         }
         return history;
+    }
+
+    /** A row that does not fit would stop the projection. */
+    private static String clipped(String text, int lengthMax) {
+        return text.length() <= lengthMax ? text : text.substring(0, lengthMax - 1) + "…";
     }
 
     record Told(

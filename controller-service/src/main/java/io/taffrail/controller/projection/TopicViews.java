@@ -1,8 +1,14 @@
 package io.taffrail.controller.projection;
 
+import java.util.List;
 import org.springframework.data.jpa.repository.JpaSpecificationExecutor;
+import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 
 /** Reads topics; filtered, sorted and by the page. */
 public interface TopicViews
-        extends Repository<TopicView, String>, JpaSpecificationExecutor<TopicView> {}
+        extends Repository<TopicView, String>, JpaSpecificationExecutor<TopicView> {
+
+    @Query("select t.name from TopicView t")
+    List<String> names();
+}

@@ -83,7 +83,9 @@ public class EventController {
                         .and(Filters.equal("principal", principal))
                         .and(Filters.atLeast("timeMs", Filters.timeMs("since", since)))
                         .and(Filters.below("timeMs", Filters.timeMs("until", until)));
-        return PageOf.of(history.findAll(filter, paging), EventController::event);
+        return PageOf.of(
+                history.findAll(filter.and(Visibility.ofHistory(history)), paging),
+                EventController::event);
     }
 
     private static Event event(HistoryView h) {

@@ -103,7 +103,7 @@ public class MetadataController {
         Specification<TopicView> filter =
                 Filters.<TopicView>prefix("name", name).and(Filters.equal("internal", internal));
         return PageOf.of(
-                topics.findAll(filter, paging),
+                topics.findAll(filter.and(Visibility.ofTopics("name", topics)), paging),
                 t ->
                         new Topic(
                                 t.getId(),
@@ -144,7 +144,9 @@ public class MetadataController {
                         .and(Filters.equal("leader", broker))
                         .and(Filters.equal("offline", offline))
                         .and(Filters.equal("underReplicated", underReplicated));
-        return PageOf.of(partitions.findAll(filter, paging), MetadataController::partition);
+        return PageOf.of(
+                partitions.findAll(filter.and(Visibility.ofTopics("topic", topics)), paging),
+                MetadataController::partition);
     }
 
     @GetMapping("/brokers")
@@ -203,7 +205,7 @@ public class MetadataController {
                         .and(Filters.equal("resourceName", resource))
                         .and(Filters.prefix("name", name));
         return PageOf.of(
-                configs.findAll(filter, paging),
+                configs.findAll(filter.and(Visibility.ofConfigs(topics)), paging),
                 c ->
                         new Config(
                                 c.getResourceType(),

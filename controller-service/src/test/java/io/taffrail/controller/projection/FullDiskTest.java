@@ -45,8 +45,10 @@ class FullDiskTest {
 
     @AfterEach
     void close() throws Exception {
-        source.close();
-        run("umount", "--lazy", disk);
+        if (source != null) {
+            source.close();
+            run("umount", "--lazy", disk);
+        }
     }
 
     @Test

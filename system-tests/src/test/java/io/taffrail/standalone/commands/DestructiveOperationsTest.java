@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.cli.Taffrail;
+import io.taffrail.gateway.app.routes.AuditedRoutes;
 import io.taffrail.gateway.app.routes.DestructiveRoutes;
 import io.taffrail.gateway.app.routes.RouteTable;
 import io.taffrail.standalone.Program;
@@ -71,6 +72,19 @@ class DestructiveOperationsTest {
                     "DELETE topics/{topic}/partitions/{partition}/reassignment",
                     "DELETE topics/{topic}/partitions/{partition}/transactions/{producer}",
                     "POST /ui/v1/canary/drill");
+
+    /** Tombstones are ordinary records; the others do not pass through the cluster. */
+    private static final String UNAUDITED = "DELETE /topics/.*|(cluster|connector) .*";
+
+    /** The controller records these as changes of the metadata. */
+    private static final Pattern METADATA_ROUTES =
+            Pattern.compile(
+                    "\\w+ /v3/clusters/[^/]+/(acls.*|users/.*|user-groups/.*|account/password|api-keys.*|quotas:alter|broker.*|leader-elections|topics|topics/[^/]+|topics/.*/(configs.*|reassignment)|topic-definitions.*)");
+
+    /** They write or read records, or change nothing. */
+    private static final Pattern DATA_ROUTES =
+            Pattern.compile(
+                    "\\w+ /(topics|consumers|compatibility)/.*|POST /(tokens|transactions|subjects/[^/]+)|\\w+ /ui/v1/(sql|session|topics/.*/follow)|POST /v3/.*/records(:batch)?");
 
     @TempDir private static Path directory;
     private static SecuredCalls node;
@@ -150,6 +164,22 @@ class DestructiveOperationsTest {
     }
 
     @Test
+    void everyAdministrativeRouteIsAudited() {
+        assertThat(
+                        RouteTable.all().keySet().stream()
+                                .filter(route -> !Set.of("GET", "*").contains(route.method()))
+                                .filter(route ->
+                                        Stream.of(METADATA_ROUTES, DATA_ROUTES)
+                                                .noneMatch(each ->
+                                                        each.matcher(
+                                                                        route.method()
+                                                                                + " "
+                                                                                + route.pattern())
+                                                                .matches())))
+                .containsExactlyInAnyOrderElementsOf(AuditedRoutes.all());
+    }
+
+    @Test
     void everyCommandIsHarmlessOrCovered() throws IOException {
         // A restart starts real nodes, so the next test runs only its plan.
         Set<String> covered = new HashSet<>(Set.of("cluster restart"));
@@ -188,6 +218,7 @@ class DestructiveOperationsTest {
         String before = observe(row.state());
         Runnable requireUnchanged = () -> assertThat(observe(row.state())).isEqualTo(before);
 
+        String newestEvent = newestEventOfAdmin();
         JsonNode plan =
                 row.isRoute()
                         ? planAndApplyRoute(row, requireUnchanged)
@@ -202,6 +233,13 @@ class DestructiveOperationsTest {
                         assertThat(observe(row.state()).replaceFirst("^\\d+ (?=[A-Z])", ""))
                                 .isEqualTo(expected));
         assertThat(observe(row.state())).isNotEqualTo(before);
+        if (!row.operation().matches(UNAUDITED)) {
+            await().pollDelay(Duration.ZERO).until(() -> !newestEventOfAdmin().equals(newestEvent));
+        }
+    }
+
+    private String newestEventOfAdmin() {
+        return observe("/ui/v1/events?limit=1&q=User:admin#/items/0/index");
     }
 
     private JsonNode planAndApplyRoute(Row row, Runnable requireUnchanged) {

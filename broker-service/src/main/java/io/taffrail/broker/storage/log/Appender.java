@@ -320,7 +320,7 @@ final class Appender {
             if (sizeBytes > batches.limit() - position) {
                 break;
             }
-            Rejected wrong = judgeReplicated(sizeBytes);
+            Rejected wrong = ReplicatedBatch.judge(header, sizeBytes, nextOffset);
             if (wrong != null) {
                 flush(results);
                 return new Refused(wrong);
@@ -376,29 +376,5 @@ final class Appender {
         boolean isAcross =
                 header.baseOffset() < state.endOffset && state.endOffset <= header.lastOffset();
         return isAcross && header.sizeInBytes() <= batches.remaining() ? header.baseOffset() : -1;
-    }
-
-    private @Nullable Rejected judgeReplicated(long sizeBytes) {
-        if (sizeBytes < BatchHeader.SIZE_BYTES
-                || header.magic() != BatchHeader.MAGIC
-                || header.lastOffsetDelta() < 0
-                || !header.isCrcValid()) {
-            return new Rejected(
-                    Rejection.CORRUPT_MESSAGE,
-                    "the batch from the leader at offset "
-                            + nextOffset
-                            + " was corrupted in transit or on the leader's disk");
-        }
-        // A leader may have compacted its log across the end of this one.
-        boolean isGapBeyond = GapBatch.isGap(header) && header.lastOffset() >= nextOffset;
-        if (header.baseOffset() < nextOffset && !isGapBeyond) {
-            return new Rejected(
-                    Rejection.OFFSET_OUT_OF_RANGE,
-                    "the leader sent offset "
-                            + header.baseOffset()
-                            + ", but the next local offset is "
-                            + nextOffset);
-        }
-        return null;
     }
 }

@@ -14,7 +14,6 @@ import static io.taffrail.protocol.access.WholeRules.group;
 import io.taffrail.protocol.wire.Api;
 import io.taffrail.protocol.wire.ApiCatalog;
 import io.taffrail.protocol.wire.FollowMetadataResponse;
-import io.taffrail.protocol.wire.HistoryResponse;
 import io.taffrail.protocol.wire.KeyedWriteResponse;
 import java.util.HashMap;
 import java.util.Map;
@@ -152,13 +151,7 @@ final class ApiRules {
 
         // What only this system has. What is told of nodes, logs and the history is for users too
         // who may describe the cluster or the topic, as Kafka's DescribeLogDirs is.
-        rules.put(
-                ApiCatalog.HISTORY,
-                cluster(
-                        DESCRIBE,
-                        code ->
-                                HistoryResponse.error(
-                                        code, Errors.CLUSTER_AUTHORIZATION_FAILED.message())));
+        rules.put(ApiCatalog.HISTORY, OwnRules::history);
         rules.put(ApiCatalog.BROKER_COUNTERS, clusterOrClose(DESCRIBE));
         rules.put(ApiCatalog.BROKER_COMPACTION, OwnRules::brokerCompaction);
         rules.put(ApiCatalog.REFUSED_WRITES, clusterOrClose(DESCRIBE));

@@ -5,6 +5,7 @@ import static io.taffrail.kernel.access.Operation.DESCRIBE;
 import static io.taffrail.kernel.access.Operation.WRITE;
 
 import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.HistoryRights;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.ResourceKind;
@@ -13,6 +14,7 @@ import io.taffrail.protocol.wire.AppendIfResponse;
 import io.taffrail.protocol.wire.BrokerCompactionRequest;
 import io.taffrail.protocol.wire.ChangeApiKeyRequest;
 import io.taffrail.protocol.wire.ChangeApiKeyResponse;
+import io.taffrail.protocol.wire.HistoryResponse;
 import io.taffrail.protocol.wire.PartitionStandingRequest;
 import io.taffrail.protocol.wire.PartitionStandingResponse;
 import io.taffrail.protocol.wire.StrayLogsRequest;
@@ -24,6 +26,26 @@ import org.jspecify.annotations.Nullable;
 final class OwnRules {
 
     private OwnRules() {}
+
+    static Ruling history(Asked asked) {
+        Errors denied = Errors.CLUSTER_AUTHORIZATION_FAILED;
+        if (!asked.access().allowsOnCluster(DESCRIBE)) {
+            return new Ruling.Refused(HistoryResponse.error(denied.code(), denied.message()));
+        }
+        return Ruling.filtered(
+                HistoryResponse.class,
+                all ->
+                        all.errorCode() != 0
+                                ? all
+                                : HistoryResponse.of(
+                                        all.lines().stream()
+                                                .filter(line ->
+                                                        HistoryRights.maySee(
+                                                                asked.access(),
+                                                                line.resourceType(),
+                                                                line.resourceName()))
+                                                .toList()));
+    }
 
     static Ruling partitionStanding(Asked asked) {
         var request = asked.request(PartitionStandingRequest.class);

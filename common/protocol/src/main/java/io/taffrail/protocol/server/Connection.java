@@ -17,7 +17,6 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.security.ListenerSecurity;
-import io.taffrail.protocol.wire.ApiCatalog;
 import io.taffrail.protocol.wire.FrameReader;
 import io.taffrail.protocol.wire.MalformedFrame;
 import java.io.IOException;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -52,9 +50,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** Unsent responses at which requests that may be pipelined are no longer read. */
     private static final int BACKLOG_BYTES_MAX = 256 * 1024;
 
-    private static final Pattern NODE_NAME =
-            Pattern.compile("(broker|gateway)-\\d{1,9}(@\\d{1,18})?");
-
     private final Channel channel;
     private final String listener;
     private final ServerConfig config;
@@ -71,8 +66,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private final Deque<Exchange> unanswered = new ArrayDeque<>();
     private int unansweredBytes;
-    private boolean isNodeSoftware;
-    private boolean isNamedAsNode;
+    private PeerName name = PeerName.UNKNOWN;
     private boolean refused;
     private boolean hasAnswered;
     private long sentAfterNs;
@@ -135,7 +129,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         Exchange last = unanswered.peekLast();
         boolean isWrite = apiKey == ApiKeys.PRODUCE.id || apiKey == ApiKeys.OFFSET_COMMIT.id;
-        if (isNodeSoftware || isWrite && (last == null || last.api().key() == apiKey)) {
+        if (name.isOurSoftware() || isWrite && (last == null || last.api().key() == apiKey)) {
             return unansweredBytes < config.connectionBytesMax()
                     && unanswered.size() < config.connectionRequestsMax()
                     && outbound.backlogBytes() < BACKLOG_BYTES_MAX;
@@ -145,11 +139,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     void handle(RequestParser.Parsed parsed, ByteBuf frame, Intake.Leases leases) {
         if (parsed.request() instanceof ApiVersionsRequestData hello) {
-            isNodeSoftware = hello.clientSoftwareName().equals(ApiCatalog.SOFTWARE_NAME);
-            isNamedAsNode =
-                    isNodeSoftware
-                            && parsed.clientId() != null
-                            && NODE_NAME.matcher(parsed.clientId()).matches();
+            name = PeerName.of(hello, parsed.clientId());
         }
         var exchange =
                 new Exchange(
@@ -178,7 +168,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
      */
     boolean isInternal() {
         return access.caller().isNode()
-                || isNamedAsNode && access.now().allowsOnCluster(Operation.CLUSTER_ACTION);
+                || name.isNode() && access.now().allowsOnCluster(Operation.CLUSTER_ACTION);
     }
 
     boolean isEnding() {
@@ -292,7 +282,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
             ApiMessage response = exchange.response();
             if (response != null && !refused) {
                 write(exchange, response);
-                noteAnswer();
+                sentAfterNs = hasAnswered ? sentAfterNs : clock.nanoTime();
+                hasAnswered = true;
             }
             observer.onAnswered(exchange.api(), clock.nanoTime() - exchange.receivedNs());
             unansweredBytes -= exchange.frameBytes();
@@ -301,13 +292,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 endAfterAnswers();
                 return;
             }
-        }
-    }
-
-    private void noteAnswer() {
-        if (!hasAnswered) {
-            hasAnswered = true;
-            sentAfterNs = clock.nanoTime();
         }
     }
 

@@ -40,6 +40,7 @@ public final class Exchange {
     private final AtomicBoolean answered = new AtomicBoolean();
 
     private final Shared shared;
+    private volatile @Nullable Consumer<ApiMessage> observer;
 
     // Owned by the connection's event loop.
     private boolean done;
@@ -232,6 +233,11 @@ public final class Exchange {
         connection.onClose(action);
     }
 
+    /** Sees the response on the thread that gives it, even if the client has disconnected. */
+    public void onResponse(Consumer<ApiMessage> responseObserver) {
+        observer = responseObserver;
+    }
+
     /** For a request that waits: how to respond early. On the event loop. */
     public void onInterrupt(Runnable respondNow) {
         shared.onInterrupt = respondNow;
@@ -315,6 +321,10 @@ public final class Exchange {
         if (!answered.compareAndSet(false, true)) {
             // A timeout and a completion may race; the first one counts.
             return;
+        }
+        Consumer<ApiMessage> seeing = observer;
+        if (seeing != null && answer != null) {
+            seeing.accept(answer);
         }
         connection.onLoop(() -> complete(answer));
     }

@@ -4,6 +4,8 @@ import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.access.AuditTrail;
+import io.taffrail.protocol.access.AuditedHandler;
 import io.taffrail.protocol.access.ClientQuotas;
 import io.taffrail.protocol.access.Guard;
 import io.taffrail.protocol.access.Meter;
@@ -101,10 +103,11 @@ public final class GatewayListener implements AutoCloseable {
                         image -> new EffectiveConfigs(image, config.nodeId(), properties),
                         access,
                         coordinators);
+        List<ApiHandler> audited = AuditedHandler.around(handlers, AuditTrail.through(link), clock);
         var quotas = new ClientQuotas(() -> link.image().access());
         router.add(
                 LegacyVersions.before(
-                        Meter.before(Guard.before(handlers, link::image), quotas, clock), clock));
+                        Meter.before(Guard.before(audited, link::image), quotas, clock), clock));
         try {
             WireServer listening =
                     WireServer.start(

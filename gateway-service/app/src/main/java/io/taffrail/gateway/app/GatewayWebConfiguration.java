@@ -1,6 +1,7 @@
 package io.taffrail.gateway.app;
 
 import io.micrometer.observation.ObservationRegistry;
+import io.taffrail.gateway.app.routes.AuditedRoutes;
 import io.taffrail.gateway.app.routes.DestructiveRoutes;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.consume.OpenStreams;
@@ -10,17 +11,23 @@ import io.taffrail.gateway.dashboard.live.LiveFeeds;
 import io.taffrail.gateway.http.UnsupportedHeaders;
 import io.taffrail.gateway.lag.LagRounds;
 import io.taffrail.gateway.lag.LagWatch;
+import io.taffrail.gateway.link.Accounts;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.ClusterForUsers;
+import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.origin.AllowedOrigins;
 import io.taffrail.gateway.origin.OriginFilter;
 import io.taffrail.gateway.stream.Subscriptions;
 import io.taffrail.gateway.table.Tables;
 import io.taffrail.gateway.tomcat.GatewayHttpProtocol;
 import io.taffrail.gateway.ws.OpenSockets;
+import io.taffrail.protocol.access.AuditTrail;
 import io.taffrail.protocol.server.NetworkWarning;
 import io.taffrail.service.HttpTlsConfiguration;
 import io.taffrail.service.ScrapeConfiguration;
 import org.apache.coyote.http11.AbstractHttp11Protocol;
 import org.springdoc.core.customizers.OpenApiCustomizer;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroupsPostProcessor;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
@@ -185,6 +192,26 @@ public class GatewayWebConfiguration {
         var registration = new FilterRegistrationBean<>(new DestructiveRoutes());
         registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 6);
         return registration;
+    }
+
+    @Bean
+    FilterRegistrationBean<AuditedRoutes> auditedRoutes(
+            ClusterMetadata metadata, ClusterForUsers ports) {
+        var accounts = new Accounts(metadata, ports);
+        var trail =
+                new AuditTrail(
+                        metadata::image,
+                        (caller, audit) ->
+                                accounts.change(caller, audit)
+                                        .thenApply(answer -> answer instanceof Answer.Given<?>));
+        var registration = new FilterRegistrationBean<>(new AuditedRoutes(trail));
+        registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 7);
+        return registration;
+    }
+
+    @Bean
+    HealthEndpointGroupsPostProcessor healthDetails() {
+        return HealthDetails::guard;
     }
 
     /** Declared here, so that it runs after the imported customizers have added their routes. */

@@ -233,7 +233,7 @@ class SchemaDoorTest {
         var refused = http.post("/transactions", records.formatted("{\"orderId\":true}"));
         assertThat(refused.statusCode()).isEqualTo(422);
         assertThat(refused.body())
-                .contains("record 0 failed, and all others with it", "orderId is true");
+                .contains("record 0 failed, so no records were written", "orderId is true");
         http.post("/topics/whole/records", "{\"orderId\":1}", "Idempotency-Key", "k");
         assertThat(stored("whole", 0)).containsExactly(0, 0, 0, 0, id, 2, 0);
         assertThat(http.records("whole"))

@@ -99,7 +99,7 @@ class TransactionDoorTest {
 
         assertThat(answer.statusCode()).isEqualTo(404);
         assertThat(answer.body())
-                .contains("record 1 failed, and all others with it", "no partition 9");
+                .contains("record 1 failed, so no records were written", "no partition 9");
         assertThat(committed(ORDERS)).hasSize(before);
     }
 

@@ -1,11 +1,38 @@
 package io.taffrail.gateway.dashboard;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Changes of users, ACLs and quotas, each in one sentence. Pure. */
 final class AccessSentences {
+
+    /** Audited operations, and changes of accounts. */
+    static final List<String> ADMIN_KINDS =
+            List.of(
+                    "USER_DELETED",
+                    "USER_GROUPS_CHANGED",
+                    "RECORDS_DELETED",
+                    "GROUP_DELETED",
+                    "OFFSETS_DELETED",
+                    "OFFSETS_RESET",
+                    "OFFSETS_SET",
+                    "MEMBERS_REMOVED",
+                    "TRANSACTION_ABORTED",
+                    "TRANSACTION_COMMITTED",
+                    "VOTER_ADDED",
+                    "VOTER_REMOVED",
+                    "STRAY_LOG_ADOPTED",
+                    "STRAY_LOG_REMOVED",
+                    "SCHEMA_REGISTERED",
+                    "SCHEMA_DELETED",
+                    "SCHEMA_CONFIG_CHANGED",
+                    "SCHEMA_MODE_CHANGED",
+                    "SCHEMA_CONTEXT_DELETED",
+                    "DRILL_STARTED",
+                    "CONNECTOR_CHANGED");
 
     private AccessSentences() {}
 
@@ -30,6 +57,17 @@ final class AccessSentences {
                             ? "API key " + name + " revoked"
                             : "API key %s created for %s"
                                     .formatted(after.path("key").asString(""), name);
+            case "USER_DELETED" -> "user " + name + " deleted";
+            case "USER_GROUPS_CHANGED" ->
+                    "groups of %s: %s"
+                            .formatted(
+                                    name,
+                                    after.path("groups").isEmpty()
+                                            ? "none"
+                                            : after.path("groups")
+                                                    .valueStream()
+                                                    .map(JsonNode::asString)
+                                                    .collect(Collectors.joining(", ")));
             default -> null;
         };
     }

@@ -10,6 +10,7 @@ import io.taffrail.gateway.dashboard.ClusterViews.Nodes;
 import io.taffrail.gateway.dashboard.ClusterViews.Overview;
 import io.taffrail.gateway.dashboard.ClusterViews.Throughput;
 import io.taffrail.gateway.dashboard.EventViews.Event;
+import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -50,7 +51,11 @@ record ClusterViewBuilder(
      * @param listensOn the addresses that the listeners of this process are bound to
      */
     Overview overview(
-            String version, List<Event> events, ProblemTimes times, OpenListeners.Bound listensOn) {
+            String version,
+            List<Event> events,
+            ProblemTimes times,
+            OpenListeners.Bound listensOn,
+            Access access) {
         MetadataImage image = tally.image();
         Counts counts = counts();
         Diagnosis diagnosis = diagnosis(quorum);
@@ -59,11 +64,21 @@ record ClusterViewBuilder(
                 image.clusterId(),
                 version,
                 nowMs,
-                HealthReport.of(diagnosis.facts(), counts, diagnosis.findings(), times),
+                HealthReport.of(
+                        diagnosis.facts(),
+                        counts,
+                        diagnosis.findings().stream()
+                                .map(each -> ViewRights.shown(each, image, access))
+                                .toList(),
+                        times),
                 counts,
                 quorum.view(),
                 Throughput.of(brokers.rates()),
-                groups == null ? List.of() : groups.worst(),
+                groups == null
+                        ? List.of()
+                        : groups.worst().stream()
+                                .filter(lag -> ViewRights.mayKnow(access, lag))
+                                .toList(),
                 diagnosis.facts().disks(),
                 events,
                 OpenListeners.of(image, quorum.controllerViews(), listensOn));

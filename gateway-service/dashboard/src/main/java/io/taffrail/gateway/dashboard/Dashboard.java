@@ -74,7 +74,7 @@ public final class Dashboard {
     private final AtomicBoolean hasAskedSince = new AtomicBoolean();
     private final NodeStateTimes states = new NodeStateTimes();
     private final ProblemTimes problemTimes = new ProblemTimes();
-    private volatile List<Event> lastEvents = List.of();
+    private volatile List<HistoryLine> lastEvents = List.of();
     private volatile ImageTally tally = ImageTally.of(MetadataImage.EMPTY);
 
     /** The clients of the cluster that the views are built from. */
@@ -192,7 +192,7 @@ public final class Dashboard {
 
     private CompletableFuture<? extends Answer<?>> view(Channel channel, Access access) {
         return switch (channel) {
-            case Channel.Overview _ -> overview();
+            case Channel.Overview _ -> overview(access);
             case Channel.Nodes _ ->
                     quorum.newest().thenApply(seen -> Answer.of(views(seen, null).nodes()));
             case Channel.Topics asked ->
@@ -223,15 +223,21 @@ public final class Dashboard {
                             .thenApply(
                                     answer -> answer.map(page -> ViewRights.shown(page, access)));
             case Channel.Series asked -> CompletableFuture.completedFuture(Answer.of(whole(asked)));
-            case Channel.Events asked -> events(asked);
+            case Channel.Events asked -> events(asked, access);
         };
     }
 
-    private CompletableFuture<Answer<ClusterViews.Overview>> overview() {
+    private CompletableFuture<Answer<ClusterViews.Overview>> overview(Access access) {
+        var visible = new VisibleHistory(history, access);
         CompletableFuture<List<Event>> events =
                 history.lines(HistoryQuery.newest(OVERVIEW_EVENTS))
                         .handle((answer, _) -> eventsOf(answer))
-                        .completeOnTimeout(lastEvents, CONTROLLER_MS_MAX, TimeUnit.MILLISECONDS);
+                        .completeOnTimeout(lastEvents, CONTROLLER_MS_MAX, TimeUnit.MILLISECONDS)
+                        .thenApply(lines ->
+                                lines.stream()
+                                        .filter(visible::isVisible)
+                                        .map(EventSentences::event)
+                                        .toList());
         CompletableFuture<@Nullable GroupSnapshot> searched =
                 newestGroups()
                         .thenCompose(snapshot ->
@@ -244,7 +250,11 @@ public final class Dashboard {
                         (views, newest) ->
                                 Answer.of(
                                         views.overview(
-                                                Release.VERSION, newest, problemTimes, listensOn)));
+                                                Release.VERSION,
+                                                newest,
+                                                problemTimes,
+                                                listensOn,
+                                                access)));
     }
 
     /**
@@ -276,15 +286,16 @@ public final class Dashboard {
     }
 
     /** The last known events while no controller answers. */
-    private List<Event> eventsOf(@Nullable Answer<List<HistoryLine>> answer) {
+    private List<HistoryLine> eventsOf(@Nullable Answer<List<HistoryLine>> answer) {
         if (answer instanceof Answer.Given<List<HistoryLine>> given) {
-            lastEvents = given.value().stream().map(EventSentences::event).toList();
+            lastEvents = given.value();
         }
         return lastEvents;
     }
 
-    private CompletableFuture<Answer<EventPage>> events(Channel.Events asked) {
-        return history.lines(query(asked))
+    private CompletableFuture<Answer<EventPage>> events(Channel.Events asked, Access access) {
+        return new VisibleHistory(history, access)
+                .lines(query(asked))
                 .thenApply(answer ->
                         answer.map(lines ->
                                 new EventPage(

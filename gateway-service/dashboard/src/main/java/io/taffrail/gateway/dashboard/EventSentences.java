@@ -90,6 +90,7 @@ final class EventSentences {
             types.addAll(ofKind.isEmpty() ? List.of(word.toUpperCase(Locale.ROOT)) : ofKind);
             if (word.equals(OTHER_KIND)) {
                 types.addAll(List.of("PRODUCER_IDS_ALLOCATED", "FEATURE_LEVEL_CHANGED"));
+                types.addAll(AccessSentences.ADMIN_KINDS);
             }
         }
         return String.join(",", types);
@@ -136,6 +137,7 @@ final class EventSentences {
             case "CLUSTER" -> "the cluster";
             case "CONTROLLER" -> "the controllers' properties file";
             case "GROUP" -> "group " + line.resourceName();
+            case "SUBJECT" -> "subject " + line.resourceName();
             case "FEATURE" -> "feature " + line.resourceName();
             default -> line.resourceName();
         };

@@ -1,6 +1,8 @@
 package io.taffrail.gateway.dashboard;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.dashboard.ClusterViews.Problem;
+import io.taffrail.gateway.dashboard.ClusterViews.WorstLag;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.dashboard.GroupViews.GroupDetail;
 import io.taffrail.gateway.dashboard.TopicViews.TopicLag;
@@ -11,15 +13,18 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which views a caller may have, and what is left out of them. As in Kafka, the user who may see
- * the cluster knows the names of all that is in it.
+ * Which views a caller may have, and what is left out of them. As in Kafka, a user who may describe
+ * the cluster can list all groups.
  */
 public final class ViewRights {
 
@@ -31,6 +36,8 @@ public final class ViewRights {
                     Operation.ALTER,
                     Operation.DESCRIBE_CONFIGS,
                     Operation.ALTER_CONFIGS);
+
+    private static final Pattern NOT_IN_TOPIC_NAMES = Pattern.compile("[^A-Za-z0-9._-]+");
 
     private ViewRights() {}
 
@@ -63,8 +70,10 @@ public final class ViewRights {
     /** Whether two callers who may both have the view can be shown different things in it. */
     public static boolean isPersonal(Channel channel) {
         return switch (channel) {
-            case Channel.Overview _, Channel.Nodes _, Channel.Events _, Channel.Series _ -> false;
-            case Channel.Topics _,
+            case Channel.Nodes _, Channel.Series _ -> false;
+            case Channel.Overview _,
+                    Channel.Events _,
+                    Channel.Topics _,
                     Channel.Topic _,
                     Channel.Groups _,
                     Channel.Group _,
@@ -109,6 +118,55 @@ public final class ViewRights {
         return access.allowsOnCluster(Operation.DESCRIBE)
                 || id != null
                         && access.allows(Operation.DESCRIBE, ResourceKind.TRANSACTIONAL_ID, id);
+    }
+
+    static boolean mayKnow(Access access, WorstLag lag) {
+        return mayKnowTopic(access, lag.topic())
+                && access.allows(Operation.DESCRIBE, ResourceKind.GROUP, lag.group());
+    }
+
+    /** A problem of other users' resources still counts, but without their names. */
+    static Finding shown(Finding finding, MetadataImage image, Access access) {
+        if (access.isUnlimited()) {
+            return finding;
+        }
+        Problem problem = finding.problem();
+        String group = problem.page().equals("group") ? problem.name() : null;
+        String text =
+                String.join(
+                        " ",
+                        finding.brief(),
+                        problem.what(),
+                        problem.effect(),
+                        problem.advice(),
+                        String.valueOf(problem.name()));
+        boolean namesHiddenTopic =
+                NOT_IN_TOPIC_NAMES
+                        .splitAsStream(text)
+                        .flatMap(word ->
+                                Stream.of(
+                                        word,
+                                        word.replaceFirst("(-\\d+)?\\.?$", ""),
+                                        word.replaceFirst("\\.$", "")))
+                        .anyMatch(word -> image.topic(word) != null && !mayKnowTopic(access, word));
+        if (!namesHiddenTopic
+                && (group == null
+                        || access.allows(Operation.DESCRIBE, ResourceKind.GROUP, group))) {
+            return finding;
+        }
+        String brief =
+                "a "
+                        + (group == null ? "topic" : "group")
+                        + " that you are not authorized to describe needs attention";
+        return Finding.of(
+                finding.harm(),
+                finding.key(),
+                finding.brief().isEmpty() ? "" : brief,
+                "A" + brief.substring(1),
+                problem.sinceMs(),
+                "Its clients may be affected.",
+                "Ask an administrator.",
+                Finding.Page.of("brokers"));
     }
 
     /** The transactions that the caller may know of. */

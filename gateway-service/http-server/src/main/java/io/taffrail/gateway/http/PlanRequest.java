@@ -21,6 +21,7 @@ public record PlanRequest(boolean isDryRun, @Nullable String planId) {
     public static final String DRY_RUN = "dry_run";
     public static final String PLAN_ID = "plan_id";
 
+    private static final String UNCHANGED = PlanRequest.class.getName() + ".unchanged";
     private static final int PLAN_CHANGED = 40901;
 
     /**
@@ -43,6 +44,16 @@ public record PlanRequest(boolean isDryRun, @Nullable String planId) {
             return of(now.getRequest());
         }
         throw new IllegalStateException("This thread is not handling an HTTP request.");
+    }
+
+    /** For a request that turns out to have no effect, so that it is not audited. */
+    public static void markUnchanged(HttpServletRequest request) {
+        request.setAttribute(UNCHANGED, true);
+    }
+
+    /** Of a request that has succeeded. */
+    public static boolean changedNothing(HttpServletRequest request) {
+        return request.getAttribute(UNCHANGED) != null || flag(request, DRY_RUN);
     }
 
     /** The names in the query, including repeated ones. */

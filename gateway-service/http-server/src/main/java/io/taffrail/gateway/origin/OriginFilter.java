@@ -108,13 +108,13 @@ public final class OriginFilter extends HttpFilter {
 
     private static String elsewhere(@Nullable String origin) {
         if (origin == null || origin.equals(AllowedOrigins.NONE)) {
-            return "a page without an origin is not allowed to make changes or open a socket: serve it from a"
+            return "a page without an origin is not allowed to send write requests or open a WebSocket: serve it from a"
                     + " web server, and add its origin to "
                     + REMEDY;
         }
         return "a page from "
                 + origin
-                + " is not allowed to make changes or open a socket: add "
+                + " is not allowed to send write requests or open a WebSocket: add "
                 + origin
                 + " to "
                 + REMEDY

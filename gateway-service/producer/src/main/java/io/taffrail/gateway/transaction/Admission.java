@@ -198,7 +198,7 @@ public final class Admission {
     private static Rejected ofRecord(int number, Rejected why) {
         return new Rejected(
                 why.reason(),
-                "record " + number + " failed, and all others with it: " + why.message(),
+                "record " + number + " failed, so no records were written: " + why.message(),
                 why.waitMs());
     }
 }

@@ -72,7 +72,11 @@ record Trouble(Rejected why, @Nullable TopicPartition partition, @Nullable Commi
                         : "one of the records " + String.join(", ", records);
         return new Rejected(
                 why.reason(),
-                which + " for " + partition + " failed, and all others with it: " + why.message(),
+                which
+                        + " for "
+                        + partition
+                        + " failed, so no records were written: "
+                        + why.message(),
                 why.waitMs());
     }
 

@@ -165,11 +165,8 @@ public final class DestructiveRoutes extends HttpFilter {
         if (method.equals("POST") && uri.startsWith("/topics/")) {
             return null;
         }
-        String trimmed = uri.endsWith("/") ? uri.substring(0, uri.length() - 1) : uri;
-        PathContainer path;
-        try {
-            path = PathContainer.parsePath(CONTEXT.matcher(trimmed).replaceFirst(""));
-        } catch (IllegalArgumentException e) {
+        PathContainer path = routePath(uri);
+        if (path == null) {
             throw rejected("The path %s has an invalid percent-encoding.", uri);
         }
         return ENTRIES.stream()
@@ -177,6 +174,16 @@ public final class DestructiveRoutes extends HttpFilter {
                         entry.route().method().equals(method) && entry.path().matches(path))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** The path as routes are written, or null if its percent-encoding is invalid. */
+    static @Nullable PathContainer routePath(String uri) {
+        String trimmed = uri.endsWith("/") ? uri.substring(0, uri.length() - 1) : uri;
+        try {
+            return PathContainer.parsePath(CONTEXT.matcher(trimmed).replaceFirst(""));
+        } catch (IllegalArgumentException _) {
+            return null;
+        }
     }
 
     /** Adds the plan parameters to the OpenAPI description of each route. */

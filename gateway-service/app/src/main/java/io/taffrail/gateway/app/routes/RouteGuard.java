@@ -4,6 +4,7 @@ import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProxyErrors;
+import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
@@ -30,6 +31,8 @@ public final class RouteGuard implements HandlerInterceptor {
         if (caller.now().isUnlimited() && caller.end() == null) {
             return true;
         }
+        // For the routes of a controller in this process.
+        request.setAttribute(Access.class.getName(), caller.now());
         String pattern =
                 String.valueOf(
                         request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE));

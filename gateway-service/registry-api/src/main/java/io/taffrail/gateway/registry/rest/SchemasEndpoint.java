@@ -104,6 +104,7 @@ final class SchemasEndpoint {
         return image.versionsOf(Subject.parse(schema.subject()).context(), schema.id()).stream()
                 .filter(each -> isDeletedToo || !each.isDeleted())
                 .filter(each -> subject == null || each.subject().equals(subject))
+                .filter(each -> RegistryRights.maySee(request.call().caller(), each.subject()))
                 .toList();
     }
 

@@ -159,9 +159,14 @@ final class SubjectsEndpoint {
         Subject subject = request.subject(1, registry.known());
         RegistryRights.require(call, Operation.WRITE, subject.text());
         SchemaRequest wanted = requests.schema(call);
-        return SchemaAnswers.version(
-                registry.change(
-                        new Registration(parsing, subject, wanted, call.flag("normalize"))));
+        var before = registry.known().versions(subject.text());
+        RegisteredSchema registered =
+                registry.change(new Registration(parsing, subject, wanted, call.flag("normalize")));
+        // Serializers register their schema at every start.
+        if (registered.equals(before.get(registered.version()))) {
+            PlanRequest.markUnchanged(call.request());
+        }
+        return SchemaAnswers.version(registered);
     }
 
     private JsonNode version(Scoped request) {

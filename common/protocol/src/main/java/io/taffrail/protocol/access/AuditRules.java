@@ -1,0 +1,256 @@
+package io.taffrail.protocol.access;
+
+import io.taffrail.kernel.access.AccessChange.Audit;
+import io.taffrail.protocol.wire.ApiCatalog;
+import io.taffrail.protocol.wire.StrayLogsRequest;
+import io.taffrail.protocol.wire.StrayLogsResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.AddRaftVoterRequestData;
+import org.apache.kafka.common.message.AddRaftVoterResponseData;
+import org.apache.kafka.common.message.DeleteGroupsResponseData;
+import org.apache.kafka.common.message.DeleteRecordsResponseData;
+import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.LeaveGroupResponseData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
+import org.apache.kafka.common.message.OffsetDeleteResponseData;
+import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
+import org.apache.kafka.common.message.RemoveRaftVoterResponseData;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
+import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+
+/**
+ * What a client's request has done, for the APIs whose effect the metadata log does not show. Pure.
+ */
+final class AuditRules {
+
+    static final Set<Short> KEYS =
+            Set.of(
+                    ApiKeys.DELETE_RECORDS.id,
+                    ApiKeys.DELETE_GROUPS.id,
+                    ApiKeys.OFFSET_DELETE.id,
+                    ApiKeys.OFFSET_COMMIT.id,
+                    ApiKeys.LEAVE_GROUP.id,
+                    ApiKeys.WRITE_TXN_MARKERS.id,
+                    ApiKeys.ADD_RAFT_VOTER.id,
+                    ApiKeys.REMOVE_RAFT_VOTER.id,
+                    ApiCatalog.STRAY_LOGS);
+
+    private static final int PARTITIONS_LISTED_MAX = 100;
+
+    private AuditRules() {}
+
+    /** False for the routine requests of consumers and nodes. */
+    static boolean concerns(ApiMessage request) {
+        return switch (request) {
+            case OffsetCommitRequestData commit ->
+                    commit.generationIdOrMemberEpoch() < 0 && commit.memberId().isEmpty();
+            // Only an administrator names a static member without its member id, or several
+            // members.
+            case LeaveGroupRequestData leave ->
+                    leave.members().size() > 1
+                            || leave.members().stream()
+                                    .anyMatch(member ->
+                                            member.memberId().isEmpty()
+                                                    || String.valueOf(member.reason())
+                                                            .contains("admin"));
+            case StrayLogsRequest strays -> strays.isChange();
+            default -> true;
+        };
+    }
+
+    static List<Audit> of(ApiMessage request, ApiMessage response) {
+        return switch (response) {
+            case DeleteRecordsResponseData deleted -> recordsDeleted(deleted);
+            case DeleteGroupsResponseData deleted ->
+                    deleted.results().stream()
+                            .filter(group -> group.errorCode() == 0)
+                            .map(group ->
+                                    new Audit(
+                                            "GROUP_DELETED",
+                                            "GROUP",
+                                            group.groupId(),
+                                            null,
+                                            Map.of()))
+                            .toList();
+            case OffsetDeleteResponseData deleted
+                    when request instanceof OffsetDeleteRequestData asked
+                            && deleted.errorCode() == 0 ->
+                    ofGroup(
+                            "OFFSETS_DELETED",
+                            asked.groupId(),
+                            "partitions",
+                            deleted.topics().stream()
+                                    .flatMap(topic ->
+                                            topic.partitions().stream()
+                                                    .filter(each -> each.errorCode() == 0)
+                                                    .map(each ->
+                                                            topic.name()
+                                                                    + "-"
+                                                                    + each.partitionIndex())));
+            case OffsetCommitResponseData committed
+                    when request instanceof OffsetCommitRequestData asked ->
+                    offsetsSet(asked, committed);
+            case LeaveGroupResponseData left
+                    when request instanceof LeaveGroupRequestData asked && left.errorCode() == 0 ->
+                    ofGroup(
+                            "MEMBERS_REMOVED",
+                            asked.groupId(),
+                            "members",
+                            left.members().stream()
+                                    .filter(member -> member.errorCode() == 0)
+                                    .map(member ->
+                                            member.groupInstanceId() == null
+                                                    ? member.memberId()
+                                                    : member.groupInstanceId()));
+            case WriteTxnMarkersResponseData written
+                    when request instanceof WriteTxnMarkersRequestData asked ->
+                    markersWritten(asked, written);
+            case AddRaftVoterResponseData added
+                    when request instanceof AddRaftVoterRequestData asked
+                            && added.errorCode() == 0 ->
+                    ofCluster(
+                            "VOTER_ADDED", Map.of("controller", Integer.toString(asked.voterId())));
+            case RemoveRaftVoterResponseData removed
+                    when request instanceof RemoveRaftVoterRequestData asked
+                            && removed.errorCode() == 0 ->
+                    ofCluster(
+                            "VOTER_REMOVED",
+                            Map.of("controller", Integer.toString(asked.voterId())));
+            case StrayLogsResponse done
+                    when request instanceof StrayLogsRequest asked && done.errorCode() == 0 ->
+                    ofCluster(
+                            asked.action() == StrayLogsRequest.Action.ADOPT
+                                    ? "STRAY_LOG_ADOPTED"
+                                    : "STRAY_LOG_REMOVED",
+                            Map.of("path", asked.path()));
+            default -> List.of();
+        };
+    }
+
+    private static List<Audit> recordsDeleted(DeleteRecordsResponseData response) {
+        List<Audit> audits = new ArrayList<>();
+        for (var topic : response.topics()) {
+            String offsets =
+                    listed(
+                            topic.partitions().stream()
+                                    .filter(each -> each.errorCode() == 0)
+                                    .map(each ->
+                                            each.partitionIndex() + "=" + each.lowWatermark()));
+            if (!offsets.isEmpty()) {
+                audits.add(
+                        new Audit(
+                                "RECORDS_DELETED",
+                                "TOPIC",
+                                topic.name(),
+                                topic.name(),
+                                Map.of("startOffsets", offsets)));
+            }
+        }
+        return audits;
+    }
+
+    private static List<Audit> offsetsSet(
+            OffsetCommitRequestData request, OffsetCommitResponseData response) {
+        Map<String, Long> offsets = new TreeMap<>();
+        // Depending on the version, a topic has only a name or only an id.
+        request.topics()
+                .forEach(topic ->
+                        topic.partitions()
+                                .forEach(each ->
+                                        offsets.put(
+                                                (topic.name().isEmpty()
+                                                                ? topic.topicId()
+                                                                : topic.name())
+                                                        + "-"
+                                                        + each.partitionIndex(),
+                                                each.committedOffset())));
+        return ofGroup(
+                "OFFSETS_SET",
+                request.groupId(),
+                "offsets",
+                response.topics().stream()
+                        .flatMap(topic ->
+                                topic.partitions().stream()
+                                        .filter(each -> each.errorCode() == 0)
+                                        .map(each -> {
+                                            String partition =
+                                                    (topic.name().isEmpty()
+                                                                    ? topic.topicId()
+                                                                    : topic.name())
+                                                            + "-"
+                                                            + each.partitionIndex();
+                                            return partition
+                                                    + "="
+                                                    + offsets.getOrDefault(
+                                                            partition,
+                                                            offsets.get(
+                                                                    topic.topicId()
+                                                                            + "-"
+                                                                            + each
+                                                                                    .partitionIndex()));
+                                        })));
+    }
+
+    private static List<Audit> markersWritten(
+            WriteTxnMarkersRequestData request, WriteTxnMarkersResponseData response) {
+        List<Audit> audits = new ArrayList<>();
+        for (var marker : response.markers()) {
+            boolean isCommit =
+                    request.markers().stream()
+                            .anyMatch(each ->
+                                    each.producerId() == marker.producerId()
+                                            && each.transactionResult());
+            for (var topic : marker.topics()) {
+                String partitions =
+                        listed(
+                                topic.partitions().stream()
+                                        .filter(each -> each.errorCode() == 0)
+                                        .map(each -> Integer.toString(each.partitionIndex())));
+                if (!partitions.isEmpty()) {
+                    audits.add(
+                            new Audit(
+                                    isCommit ? "TRANSACTION_COMMITTED" : "TRANSACTION_ABORTED",
+                                    "TOPIC",
+                                    topic.name(),
+                                    topic.name(),
+                                    Map.of(
+                                            "producerId",
+                                            Long.toString(marker.producerId()),
+                                            "partitions",
+                                            partitions)));
+                }
+            }
+        }
+        return audits;
+    }
+
+    private static List<Audit> ofGroup(
+            String kind, String group, String field, Stream<String> changed) {
+        String listed = listed(changed);
+        return listed.isEmpty()
+                ? List.of()
+                : List.of(new Audit(kind, "GROUP", group, null, Map.of(field, listed)));
+    }
+
+    private static List<Audit> ofCluster(String kind, Map<String, String> details) {
+        return List.of(new Audit(kind, "CLUSTER", "", null, details));
+    }
+
+    private static String listed(Stream<String> items) {
+        List<String> all = items.toList();
+        int more = all.size() - PARTITIONS_LISTED_MAX;
+        return all.stream()
+                .limit(PARTITIONS_LISTED_MAX)
+                .collect(Collectors.joining(", ", "", more > 0 ? " and " + more + " more" : ""));
+    }
+}

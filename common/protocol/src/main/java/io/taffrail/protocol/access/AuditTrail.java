@@ -1,0 +1,136 @@
+package io.taffrail.protocol.access;
+
+import io.taffrail.kernel.access.AccessChange.Audit;
+import io.taffrail.kernel.access.Caller;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.protocol.client.NodeClient;
+import io.taffrail.protocol.link.ControllerLink;
+import io.taffrail.protocol.wire.ChangeAccessRequest;
+import io.taffrail.protocol.wire.ChangeApiKeyResponse;
+import io.taffrail.protocol.wire.Requester;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records operations that change no metadata: in the node's log at once, and in the cluster's
+ * history, in order, as soon as a controller accepts them. Thread-safe.
+ */
+public final class AuditTrail {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AuditTrail.class);
+    private static final int WAITING_MAX = 10_000;
+    private static final int ATTEMPTS_MAX = 600;
+    private static final int TIMEOUT_MS = 10_000;
+
+    private record Entry(Caller caller, Audit audit) {}
+
+    private final Supplier<MetadataImage> images;
+    private final BiFunction<Caller, Audit, CompletableFuture<Boolean>> controller;
+    private final Executor later;
+    private final Queue<Entry> waiting = new ArrayDeque<>();
+
+    /**
+     * @param controller completes with whether the entry was stored
+     */
+    public AuditTrail(
+            Supplier<MetadataImage> images,
+            BiFunction<Caller, Audit, CompletableFuture<Boolean>> controller) {
+        this(images, controller, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
+    }
+
+    AuditTrail(
+            Supplier<MetadataImage> images,
+            BiFunction<Caller, Audit, CompletableFuture<Boolean>> controller,
+            Executor later) {
+        this.images = images;
+        this.controller = controller;
+        this.later = later;
+    }
+
+    public static AuditTrail through(ControllerLink link) {
+        return new AuditTrail(
+                link::image,
+                (caller, audit) ->
+                        link.sendFor(
+                                        new Requester(caller, ""),
+                                        new ChangeAccessRequest(audit),
+                                        NodeClient.HIGHEST_COMMON,
+                                        TIMEOUT_MS,
+                                        ChangeApiKeyResponse.class)
+                                .thenApply(response -> response.errorCode() == 0));
+    }
+
+    public void record(Caller caller, Audit audit) {
+        log(caller, audit);
+        if (images.get().featureLevel(RulesLevels.FEATURE) < RulesLevels.ACCOUNTS) {
+            return;
+        }
+        var entry = new Entry(caller, audit);
+        synchronized (waiting) {
+            if (waiting.size() >= WAITING_MAX) {
+                LOG.warn(
+                        "{} is missing from the history: {} entries are already waiting for a controller",
+                        audit.kind(),
+                        WAITING_MAX);
+                return;
+            }
+            waiting.add(entry);
+            if (waiting.size() > 1) {
+                return;
+            }
+        }
+        send(entry, 1);
+    }
+
+    static void log(Caller caller, Audit audit) {
+        String line =
+                "%s %s %s by %s from %s %s"
+                        .formatted(
+                                audit.kind(),
+                                audit.resourceType(),
+                                audit.resourceName(),
+                                caller.principal(),
+                                caller.host(),
+                                audit.details());
+        // A group's name can contain a line break.
+        LOG.info("audit: {}", line.replaceAll("\\p{Cntrl}", "?"));
+    }
+
+    private void send(Entry entry, int attempt) {
+        var _ =
+                CompletableFuture.completedFuture(entry)
+                        .thenCompose(each -> controller.apply(each.caller(), each.audit()))
+                        .exceptionally(_ -> false)
+                        .thenAcceptAsync(isStored -> {
+                            if (!isStored && attempt < ATTEMPTS_MAX) {
+                                later.execute(() -> send(entry, attempt + 1));
+                                return;
+                            }
+                            if (!isStored) {
+                                LOG.warn(
+                                        "{} is missing from the history: no controller accepted it",
+                                        entry.audit().kind());
+                            }
+                            sendNext();
+                        });
+    }
+
+    private void sendNext() {
+        Entry next;
+        synchronized (waiting) {
+            waiting.remove();
+            next = waiting.peek();
+        }
+        if (next != null) {
+            send(next, 1);
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package io.taffrail.protocol.server;
+
+import io.taffrail.protocol.wire.ApiCatalog;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a peer claims to be in its ApiVersions request.
+ *
+ * @param isOurSoftware whether it multiplexes independent requests on one connection
+ * @param isNode whether its client id is also that of a broker or gateway
+ */
+record PeerName(boolean isOurSoftware, boolean isNode) {
+
+    static final PeerName UNKNOWN = new PeerName(false, false);
+
+    private static final Pattern NODE = Pattern.compile("(broker|gateway)-\\d{1,9}(@\\d{1,18})?");
+
+    static PeerName of(ApiVersionsRequestData hello, @Nullable String clientId) {
+        boolean isOurs = hello.clientSoftwareName().equals(ApiCatalog.SOFTWARE_NAME);
+        return new PeerName(isOurs, isOurs && clientId != null && NODE.matcher(clientId).matches());
+    }
+}
