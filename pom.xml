@@ -76,8 +76,8 @@
     <test.limit>15 m</test.limit>
     <!-- Processes that a module's test classes are shared out to: two, where its tests mostly wait. -->
     <test.forks>1</test.forks>
-    <!-- The first compiler alone, where tests start programs more than they compute: the second costs a start more than it gives back. -->
-    <test.compiler>-XX:+TieredCompilation</test.compiler>
+    <!-- Most test processes are too short for the optimizing compiler to pay off. -->
+    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <test.process.limit.seconds>3000</test.process.limit.seconds>
   </properties>
 

@@ -10,7 +10,6 @@
   <description>Decides the cluster's metadata: a Raft log, the rules, and the projection that people query.</description>
 
   <properties>
-    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <test.forks>2</test.forks>
   </properties>
 

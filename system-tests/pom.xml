@@ -10,7 +10,6 @@
   <description>Tests of whole nodes and clusters, with real clients.</description>
 
   <properties>
-    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <test.forks>2</test.forks>
     <!-- The oldest that many projects still have: the embedded cluster is tested beside it. -->
     <older-kafka.version>3.9.1</older-kafka.version>

@@ -11,6 +11,7 @@
   <description>A whole node on one thread from one seed.</description>
 
   <properties>
+    <test.compiler>-XX:+TieredCompilation</test.compiler>
     <test.forks>2</test.forks>
   </properties>
 

@@ -10,7 +10,6 @@
   <description>A gateway as a Spring application.</description>
 
   <properties>
-    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <test.forks>2</test.forks>
   </properties>
 

@@ -23,9 +23,11 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopi
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each ✗ of the doctor, caused; where nothing is wrong is tested with a real node. */
+@Tag("slow")
 class DoctorTest {
 
     private static final String NO_HTTP = "http://127.0.0.1:1";

@@ -12,10 +12,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A controller that was away until what it lacks had been purged from the log. */
+@Tag("slow")
 class AwayForLongTest {
 
     private static final int SNAPSHOT_ENTRIES = 20;

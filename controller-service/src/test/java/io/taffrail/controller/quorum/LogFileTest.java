@@ -8,9 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a file of the Raft log looks like after a power loss, and what only damage looks like. */
+@Tag("slow")
 class LogFileTest {
 
     private static final int FILE_BYTES = 64 * 1024;

@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Controllers whose directory is empty: at their first start, and after they lost their disk. */
+@Tag("slow")
 class LostDiskTest {
 
     private static final Duration SEVERAL_ELECTIONS = Duration.ofSeconds(3);

@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
 /** The steps of "Lost controller majority" in docs/guides/recover-controllers.md. */
+@Tag("slow")
 class LostMajorityTest {
 
     @TempDir Path directory;

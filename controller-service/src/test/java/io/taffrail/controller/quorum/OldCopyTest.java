@@ -12,10 +12,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A controller whose folder was replaced by an older copy of it. */
+@Tag("slow")
 class OldCopyTest {
 
     private static final int AUDIT_MS = 500;

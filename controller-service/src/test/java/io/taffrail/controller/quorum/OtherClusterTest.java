@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
 /** Controller 1 gets its directory from an earlier cluster with the same ids and addresses. */
+@Tag("slow")
 class OtherClusterTest {
 
     @TempDir Path directory;

@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** P5: what the controller acknowledged survives the death of its process, again and again. */
+@Tag("slow")
 class RatisCrashTest {
 
     private static final int CRASHES = 3;

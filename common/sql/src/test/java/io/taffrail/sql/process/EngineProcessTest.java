@@ -15,9 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Statements in a process of its own, which the tests share as long as it lives. */
+@Tag("slow")
 class EngineProcessTest {
 
     private static final long MEMORY_BYTES = 64 << 20;

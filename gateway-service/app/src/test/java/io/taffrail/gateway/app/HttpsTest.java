@@ -28,10 +28,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every door over TLS, since streams and sockets take over their connection from Tomcat. */
+@Tag("slow")
 class HttpsTest {
 
     private static final Duration SOON = Duration.ofSeconds(30);

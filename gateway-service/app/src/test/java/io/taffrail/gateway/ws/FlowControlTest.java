@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients that read late or never, over real connections. */
+@Tag("slow")
 class FlowControlTest {
 
     private static final Duration SOON = Duration.ofSeconds(30);

@@ -25,11 +25,13 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /** People sign in at a provider of OpenID Connect, here one on this machine. */
+@Tag("slow")
 class OpenIdSignInTest {
 
     private static final AtomicReference<String> NONCE = new AtomicReference<>("");

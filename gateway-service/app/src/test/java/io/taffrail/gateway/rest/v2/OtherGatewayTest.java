@@ -16,9 +16,11 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two gateways behind a balancer that knows nothing of consumers. */
+@Tag("slow")
 class OtherGatewayTest {
 
     private static MemoryGateway one;

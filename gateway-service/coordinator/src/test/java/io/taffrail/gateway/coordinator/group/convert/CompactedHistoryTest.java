@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Compaction may take any entry away that has a later one of its key, and tombstones after {@code
  * delete.retention.ms}. A gateway that loads the rest knows what it would know from all of it.
  */
+@Tag("slow")
 class CompactedHistoryTest {
 
     private static final EntryCodec<GroupEntry> CODEC = new GroupRecords();
