@@ -60,9 +60,9 @@ class ReadmeTest {
                 node.startsWith("curl -N")
                         ? node.replace("curl -N", "curl -sN --max-time 2")
                         : node;
-        return "cd "
+        return "cd '"
                 + ROOT
-                + "; export TAFFRAIL_BROKERS="
+                + "'; export TAFFRAIL_BROKERS="
                 + Node.shared().bootstrapServers()
                 + "; "
                 + quiet.replaceAll("curl (?!-s)", "curl -s ");
