@@ -8,5 +8,5 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>plan</artifactId>
-  <description>Positions, times and the plans of destructive operations, shared by the command line and the gateway.</description>
+  <description>Positions, times, the masking of connector secrets and the plans of destructive operations, shared by the command line and the gateway.</description>
 </project>

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,6 +68,18 @@ record ConnectorStatus(String name, String type, Part connector, List<Part> task
                 status.path("type").asString("-"),
                 Part.of("connector", status.path("connector")),
                 tasks);
+    }
+
+    ConnectorStatus withTraces(UnaryOperator<String> change) {
+        UnaryOperator<Part> changed =
+                part ->
+                        new Part(
+                                part.name(),
+                                part.state(),
+                                part.worker(),
+                                change.apply(part.trace()));
+        return new ConnectorStatus(
+                name, type, changed.apply(connector), tasks.stream().map(changed).toList());
     }
 
     List<Part> failed() {

@@ -2,6 +2,7 @@ package io.taffrail.cli.connector;
 
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
+import io.taffrail.plan.ConnectorSecrets;
 import io.taffrail.plan.Plan;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -77,9 +78,12 @@ final class Connectors {
     }
 
     /** What to hide of a connector's settings, by what its class declares. */
-    HiddenValues hidden(Map<String, String> config) throws InterruptedException {
+    ConnectorSecrets hidden(Map<String, String> config) throws InterruptedException {
         Set<String> passwords = new HashSet<>();
-        String type = config.getOrDefault("connector.class", "");
+        String type = config.get("connector.class");
+        if (type == null) {
+            return new ConnectorSecrets(passwords);
+        }
         connect.find("/connector-plugins/" + GatewayClient.encoded(type) + "/config")
                 .ifPresent(settings ->
                         settings.forEach(each -> {
@@ -87,7 +91,7 @@ final class Connectors {
                                 passwords.add(each.path("name").asString(""));
                             }
                         }));
-        return new HiddenValues(passwords);
+        return new ConnectorSecrets(passwords);
     }
 
     /**
@@ -95,7 +99,7 @@ final class Connectors {
      *
      * @param errors by setting, in the order in which the connector declares them
      */
-    record Review(Map<String, List<String>> errors, HiddenValues hidden) {}
+    record Review(Map<String, List<String>> errors, ConnectorSecrets hidden) {}
 
     Review review(Map<String, String> config) throws InterruptedException {
         String type = config.getOrDefault("connector.class", "");
@@ -117,7 +121,10 @@ final class Connectors {
                 errors.put(setting, reasons);
             }
         }
-        return new Review(errors, new HiddenValues(passwords));
+        var secrets = new ConnectorSecrets(passwords);
+        errors.values()
+                .forEach(reasons -> reasons.replaceAll(each -> secrets.maskText(each, config)));
+        return new Review(errors, secrets);
     }
 
     /** Creates it, or gives the one that exists these settings in place of its own. */

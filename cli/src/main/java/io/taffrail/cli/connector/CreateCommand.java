@@ -4,6 +4,7 @@ import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.connector.Connectors.Review;
+import io.taffrail.plan.ConnectorSecrets;
 import io.taffrail.plan.Plan;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -72,13 +73,16 @@ final class CreateCommand implements Callable<Integer> {
         config.put("name", connector);
         InstalledPlugins.of(connect, false).require(config.get("connector.class"));
         var connectors = new Connectors(connect);
+        Map<String, String> before = connectors.config(connector);
+        Map<String, String> stored = before == null ? Map.of() : before;
+        ConnectorSecrets secrets = connectors.hidden(stored);
+        config.putAll(secrets.restore(config, stored));
         Review review = connectors.review(config);
         if (!review.errors().isEmpty()) {
             refuse(connector, review.errors());
             return 1;
         }
-        Map<String, String> before = connectors.config(connector);
-        List<Change> changes = changes(before == null ? Map.of() : before, config, review.hidden());
+        List<Change> changes = changes(stored, config, review.hidden());
         boolean isApplied =
                 planned.confirm(
                         new Plan(
@@ -129,7 +133,7 @@ final class CreateCommand implements Callable<Integer> {
     }
 
     private static List<Change> changes(
-            Map<String, String> before, Map<String, String> after, HiddenValues hidden) {
+            Map<String, String> before, Map<String, String> after, ConnectorSecrets hidden) {
         var all = new TreeSet<>(before.keySet());
         all.addAll(after.keySet());
         return all.stream()
@@ -143,8 +147,8 @@ final class CreateCommand implements Callable<Integer> {
     }
 
     private static @Nullable String shown(
-            HiddenValues hidden, String setting, @Nullable String value) {
-        return value == null ? null : hidden.shown(setting, value);
+            ConnectorSecrets hidden, String setting, @Nullable String value) {
+        return value == null ? null : hidden.mask(setting, value);
     }
 
     private void tell(String connector, boolean isNew, List<Change> changes) {

@@ -2,9 +2,11 @@ package io.taffrail.cli.connector;
 
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.connector.ConnectorStatus.Part;
+import io.taffrail.plan.ConnectorSecrets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -36,24 +38,17 @@ final class DescribeCommand implements Callable<Integer> {
         var connectors = new Connectors(connect);
         ConnectorStatus status = connectors.status(name);
         List<String> topics = connectors.topics(name);
-        Map<String, String> config = shownConfig(connectors);
+        Map<String, String> stored = Objects.requireNonNullElse(connectors.config(name), Map.of());
+        ConnectorSecrets secrets = connectors.hidden(stored);
+        var config = new TreeMap<>(stored);
+        config.replaceAll(secrets::mask);
+        status = status.withTraces(trace -> secrets.maskText(trace, stored));
         if (as.isJson()) {
             Output.json(System.out, json(status, topics, config));
         } else {
             print(status, topics, config);
         }
         return status.failed().isEmpty() ? 0 : 1;
-    }
-
-    private Map<String, String> shownConfig(Connectors connectors) throws InterruptedException {
-        Map<String, String> config = connectors.config(name);
-        if (config == null) {
-            return Map.of();
-        }
-        HiddenValues hidden = connectors.hidden(config);
-        var shown = new TreeMap<String, String>();
-        config.forEach((setting, value) -> shown.put(setting, hidden.shown(setting, value)));
-        return shown;
     }
 
     private void print(ConnectorStatus status, List<String> topics, Map<String, String> config) {

@@ -150,6 +150,24 @@ class ConnectorCommandTest {
     }
 
     @Test
+    void writingMaskedValuesBackKeepsTheSecrets() throws IOException {
+        JsonNode described = run("describe", "orders", "--format", "json").json().getFirst();
+        Path file =
+                Files.writeString(
+                        directory.resolve("orders.json"), described.path("config").toString());
+
+        assertThat(run("create", file.toString(), "--name", "copy").output())
+                .contains("Specify its full value");
+        assertThat(run("create", file.toString(), "-c", "topic=sales").exitCode()).isZero();
+
+        assertThat(worker.changes())
+                .singleElement()
+                .asString()
+                .contains("\"db.pass\":\"one\"", "password=three")
+                .doesNotContain("(hidden)");
+    }
+
+    @Test
     void anErrorStandsBesideItsSetting() {
         worker.knows(
                 "PUT /connector-plugins/FileStreamSource/config/validate",

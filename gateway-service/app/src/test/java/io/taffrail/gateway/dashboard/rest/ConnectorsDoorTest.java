@@ -31,8 +31,9 @@ class ConnectorsDoorTest {
             """
             {"orders":{
               "status":{"name":"orders","connector":{"state":"RUNNING","worker_id":"w1:8083"},"type":"sink",
-                "tasks":[{"id":0,"state":"FAILED","worker_id":"w1:8083","trace":"ConnectException: no folder"}]},
-              "info":{"config":{"connector.class":"FileStreamSink","connection.password":"hidden"}}}}
+                "tasks":[{"id":0,"state":"FAILED","worker_id":"w1:8083","trace":"ConnectException: no folder"},
+                {"id":1,"state":"FAILED","worker_id":"w1:8083","trace":"Login with s3cret failed"}]},
+              "info":{"config":{"connector.class":"FileStreamSink","connection.password":"s3cret"}}}}
             """;
 
     private static final String SILENT = "/silent";
@@ -95,7 +96,9 @@ class ConnectorsDoorTest {
         String answer = send("GET", "/ui/v1/connectors").body();
         JsonNode clusters = JsonMapper.shared().readTree(answer).path("clusters");
 
-        assertThat(answer).doesNotContain("hidden", "a:b");
+        assertThat(answer)
+                .contains("Login with (hidden) failed")
+                .doesNotContain("s3cret", "connection.password", "a:b");
         JsonNode orders = clusters.path(0).path("connectors").path(0);
         assertThat(orders.path("plugin").asString()).isEqualTo("FileStreamSink");
         assertThat(orders.path("tasks").path(0).path("trace").asString())

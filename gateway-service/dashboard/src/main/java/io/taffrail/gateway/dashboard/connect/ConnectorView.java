@@ -1,7 +1,11 @@
 package io.taffrail.gateway.dashboard.connect;
 
+import io.taffrail.plan.ConnectorSecrets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -12,7 +16,7 @@ import tools.jackson.databind.JsonNode;
  * @param plugin the class of the connector
  * @param state in Kafka's words, such as RUNNING
  * @param worker the worker that runs the connector; null for none
- * @param trace why it has failed
+ * @param trace why it has failed, with secrets masked
  */
 public record ConnectorView(
         String name,
@@ -35,6 +39,11 @@ public record ConnectorView(
     static ConnectorView of(String name, JsonNode about) {
         JsonNode status = about.path("status");
         JsonNode connector = status.path("connector");
+        Map<String, String> config = new HashMap<>();
+        about.path("info")
+                .path("config")
+                .properties()
+                .forEach(each -> config.put(each.getKey(), each.getValue().asString("")));
         List<TaskView> tasks = new ArrayList<>();
         for (JsonNode task : status.path("tasks")) {
             tasks.add(
@@ -42,7 +51,7 @@ public record ConnectorView(
                             task.path("id").asInt(0),
                             task.path("state").asString(UNASSIGNED),
                             task.path("worker_id").asString(null),
-                            trace(task)));
+                            trace(task, config)));
         }
         return new ConnectorView(
                 name,
@@ -50,12 +59,13 @@ public record ConnectorView(
                 about.path("info").path("config").path("connector.class").asString(""),
                 connector.path("state").asString(UNASSIGNED),
                 connector.path("worker_id").asString(null),
-                trace(connector),
+                trace(connector, config),
                 tasks);
     }
 
-    private static @Nullable String trace(JsonNode part) {
-        String trace = part.path("trace").asString("");
+    private static @Nullable String trace(JsonNode part, Map<String, String> config) {
+        String trace =
+                new ConnectorSecrets(Set.of()).maskText(part.path("trace").asString(""), config);
         if (trace.isEmpty()) {
             return null;
         }
