@@ -19,12 +19,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Gives a cluster that has no users those of a file, so that a user can sign in and make the
  * others. As soon as there is a user, the file has no meaning any more.
+ *
+ * <p>A file {@code password-reset} in the same directory and format replaces the passwords of its
+ * users when this controller becomes the leader, and is then deleted.
  */
 public final class FirstUsers implements MetadataLog.Listener {
 
@@ -43,6 +48,7 @@ public final class FirstUsers implements MetadataLog.Listener {
     private final MetadataLog log;
     private final Loop loop;
     private final List<ControllerCommand> passwords;
+    private final Path resetFile;
 
     /**
      * @throws IllegalArgumentException naming the line that cannot be read
@@ -51,6 +57,7 @@ public final class FirstUsers implements MetadataLog.Listener {
         this.log = log;
         this.loop = loop;
         this.passwords = read(file);
+        this.resetFile = file.resolveSibling("password-reset");
     }
 
     private static List<ControllerCommand> read(Path file) {
@@ -116,6 +123,56 @@ public final class FirstUsers implements MetadataLog.Listener {
     }
 
     private void add() {
+        addFirstUsers();
+        resetPasswords();
+    }
+
+    private void resetPasswords() {
+        if (!log.isLeader() || level(log.image()) < LEVEL || !Files.exists(resetFile)) {
+            return;
+        }
+        List<ControllerCommand> resets;
+        try {
+            resets = read(resetFile);
+        } catch (IllegalArgumentException e) {
+            LOG.warn("ignoring {}: {}", resetFile, e.getMessage());
+            return;
+        }
+        CompletableFuture<?>[] replies =
+                resets.stream()
+                        .map(reset ->
+                                log.propose(reset, PRINCIPAL)
+                                        .thenAccept(FirstUsers::requireAccepted))
+                        .toArray(CompletableFuture<?>[]::new);
+        CompletableFuture.allOf(replies).whenComplete((_, failure) -> finishReset(failure));
+    }
+
+    private static void requireAccepted(CommandReply reply) {
+        if (!(reply instanceof CommandReply.Accepted)) {
+            throw new IllegalStateException(reply.toString());
+        }
+    }
+
+    private void finishReset(@Nullable Throwable failure) {
+        if (failure != null) {
+            LOG.warn(
+                    "cannot apply {}, retrying at the next start: {}",
+                    resetFile,
+                    failure.getMessage());
+            return;
+        }
+        LOG.info("reset the passwords listed in {}", resetFile);
+        try {
+            Files.deleteIfExists(resetFile);
+        } catch (IOException e) {
+            LOG.warn(
+                    "cannot delete {} ({}): remove it, or the reset is repeated",
+                    resetFile,
+                    e.toString());
+        }
+    }
+
+    private void addFirstUsers() {
         MetadataImage image = log.image();
         boolean isDue =
                 log.isLeader() && !image.clusterId().isEmpty() && image.access().users().isEmpty();

@@ -81,6 +81,21 @@ class FirstUsersTest {
     }
 
     @Test
+    void aResetFileReplacesThePasswordAndIsDeleted() throws IOException {
+        Path reset =
+                Files.writeString(
+                        directory.resolve("password-reset"), ALICE.replace("c2FsdA==", "bmV3"));
+        log.listen(new FirstUsers(log, loop, file));
+        log.start();
+        log.propose(new CreateCluster(), "Controller");
+
+        await().untilAsserted(() -> assertThat(reset).doesNotExist());
+        assertThat(log.image().access().credentials("alice").values())
+                .extracting(ScramCredential::salt)
+                .containsExactly("bmV3");
+    }
+
+    @Test
     void aLineThatIsNoUserIsNamedWithItsNumber() throws IOException {
         Files.writeString(file, ALICE + "bob secret\n");
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,9 +34,15 @@ public final class SecureCommand implements Callable<Integer> {
     @Option(
             names = "--admin",
             paramLabel = "NAME",
-            defaultValue = "admin",
-            description = "The name of the initial super user (default: ${DEFAULT-VALUE}).")
-    private String admin = "admin";
+            description =
+                    "The name of the initial super user (default: admin). With --reset-password, the user whose password is reset (default: the initial super user).")
+    private @Nullable String adminOption;
+
+    @Option(
+            names = "--reset-password",
+            description =
+                    "Generate a new password for the administrator of a secured directory. It takes effect when the node next starts.")
+    private boolean isReset;
 
     @Option(
             names = "--host",
@@ -52,17 +59,25 @@ public final class SecureCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        var folder = new SecuredFolder(data.toAbsolutePath().normalize());
+        String admin =
+                adminOption != null
+                        ? adminOption
+                        : isReset ? folder.passwordReset().firstUser() : "admin";
         if (!admin.matches("[A-Za-z0-9._@-]{1,100}")) {
             throw new CommandFailure(
                     ("--admin '%s' is not a valid user name. Use up to 100 letters,"
                                     + " digits and . _ @ -")
                             .formatted(admin));
         }
-        var folder = new SecuredFolder(data.toAbsolutePath().normalize());
+        if (isReset) {
+            resetPassword(folder, admin);
+            return 0;
+        }
         folder.requireUnsecured();
         List<String> names = HostNames.of(hosts);
         if (dryRun) {
-            tellPlan(names);
+            tellPlan(admin, names);
             return 0;
         }
         String password = Secrets.password();
@@ -89,7 +104,33 @@ public final class SecureCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void tellPlan(List<String> names) {
+    private void resetPassword(SecuredFolder folder, String admin) throws IOException {
+        if (!hosts.isEmpty()) {
+            throw new CommandFailure(
+                    "--reset-password does not change the certificate. Remove --host.");
+        }
+        PasswordReset reset = folder.passwordReset();
+        if (dryRun) {
+            if (as.isJson()) {
+                Output.json(System.out, Map.of("user", admin, "dry_run", true));
+            } else {
+                System.out.println("would reset the password of " + admin);
+            }
+            return;
+        }
+        String password = Secrets.password();
+        reset.request(admin, password);
+        folder.updateClients(admin, password);
+        if (as.isJson()) {
+            Output.json(System.out, Map.of("user", admin, "password", password));
+        } else {
+            System.out.printf(
+                    "user      %s%npassword  %s%n%nRestart the node to apply the new password.%n",
+                    admin, password);
+        }
+    }
+
+    private void tellPlan(String admin, List<String> names) {
         if (as.isJson()) {
             Output.json(System.out, Map.of("user", admin, "names", names, "dry_run", true));
         } else {

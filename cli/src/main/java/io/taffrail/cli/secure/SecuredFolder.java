@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +38,8 @@ final class SecuredFolder {
             if (Files.exists(data.resolve(name))) {
                 throw new CommandFailure(
                         ("%s exists, so this directory is already secured. To add a"
-                                        + " user, run `taffrail user set-password NAME`. To start over,"
+                                        + " user, run `taffrail user add NAME`. If the password is lost,"
+                                        + " add --reset-password. To start over,"
                                         + " move %s, %s and %s elsewhere.")
                                 .formatted(data.resolve(name), SETTINGS, OF_NODE, OF_CLIENTS));
             }
@@ -61,6 +63,10 @@ final class SecuredFolder {
         write(node.resolve("node.pem"), certificate.node());
         write(node.resolve("node.secret"), Secrets.ofNodes() + "\n");
         write(node.resolve("first-users"), FirstUser.lines(admin, password));
+        if (Files.isDirectory(data.resolve("controller"))) {
+            // The node may already have users, and would then ignore first-users.
+            new PasswordReset(node.resolve("first-users")).request(admin, password);
+        }
         Path clients = Files.createDirectory(into.resolve(OF_CLIENTS));
         write(clients.resolve("ca.pem"), certificate.authority());
         write(
@@ -119,6 +125,21 @@ final class SecuredFolder {
         ssl.truststore.certificates=%s
         """
                 .formatted(admin, password, authority.strip().replace("\n", "\\n"));
+    }
+
+    PasswordReset passwordReset() {
+        return new PasswordReset(data.resolve(OF_NODE).resolve("first-users"));
+    }
+
+    /** Changes the password in the client configuration, if that belongs to this user. */
+    void updateClients(String user, String password) throws IOException {
+        if (Files.isRegularFile(forClients())) {
+            String login = "username=\"" + user + "\" password=\"";
+            Files.writeString(
+                    forClients(),
+                    Files.readString(forClients())
+                            .replaceAll("(" + Pattern.quote(login) + ")[^\"]*", "$1" + password));
+        }
     }
 
     /** The settings with which the first user signs in. */

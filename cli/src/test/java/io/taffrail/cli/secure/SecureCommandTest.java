@@ -75,6 +75,27 @@ class SecureCommandTest {
     }
 
     @Test
+    void aResetNeedsASecuredDirectoryAndUpdatesTheClientConfiguration() throws IOException {
+        assertThat(run("--reset-password")).isNotZero();
+        Files.createDirectory(data.resolve("controller"));
+        run("--admin", "alice");
+        Path reset = data.resolve("security/password-reset");
+        assertThat(reset).as("an existing node ignores first-users").exists();
+        Files.delete(reset);
+        String before = Files.readString(data.resolve("clients/client.properties"));
+
+        assertThat(run("--reset-password", "--dry-run")).isZero();
+        assertThat(reset).doesNotExist();
+        assertThat(run("--reset-password")).isZero();
+
+        assertThat(reset).content().startsWith("alice SCRAM-SHA-256 ");
+        assertThat(data.resolve("clients/client.properties"))
+                .content()
+                .hasSameSizeAs(before)
+                .isNotEqualTo(before);
+    }
+
+    @Test
     void aHostWithASchemeIsRefusedWithWhatToWrite() {
         assertThatThrownBy(() -> HostNames.of(List.of("https://a.example")))
                 .hasMessageContaining("Omit the scheme and port");
