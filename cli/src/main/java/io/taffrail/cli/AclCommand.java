@@ -1,5 +1,6 @@
 package io.taffrail.cli;
 
+import io.taffrail.cli.access.AclPreset;
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiConsumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -40,16 +42,17 @@ final class AclCommand {
         @Parameters(
                 index = "0",
                 paramLabel = "USER",
-                description = "The user name, or * for all users.")
+                description = "A user name, Group:NAME for a user group, or * for all users.")
         private String user = "";
 
         @Parameters(
                 index = "1..*",
                 arity = "1..*",
-                paramLabel = "OPERATION",
+                paramLabel = "OPERATION|PRESET",
                 description =
                         "read, write, create, delete, alter, describe, describe_configs,"
-                                + " alter_configs, cluster_action, idempotent_write or all.")
+                                + " alter_configs, cluster_action, idempotent_write or all."
+                                + " The presets are producer, consumer, streams and operator.")
         private List<String> operations = new ArrayList<>();
 
         @Option(
@@ -69,6 +72,18 @@ final class AclCommand {
                 paramLabel = "ID",
                 description = "A transactional id, or * for all.")
         private @Nullable String transactionalId;
+
+        @Option(
+                names = "--application-id",
+                paramLabel = "ID",
+                description = "The application.id for the preset streams.")
+        private @Nullable String applicationId;
+
+        @Option(
+                names = "--output-topic",
+                paramLabel = "NAME",
+                description = "The output topic for the preset streams.")
+        private @Nullable String outputTopic;
 
         @Option(names = "--cluster", description = "The cluster resource.")
         private boolean isOnCluster;
@@ -96,6 +111,60 @@ final class AclCommand {
         private boolean isDenied;
 
         List<AclBinding> bindings() {
+            List<AclPreset> presets =
+                    operations.stream().flatMap(word -> AclPreset.named(word).stream()).toList();
+            if (presets.isEmpty() && (applicationId != null || outputTopic != null)) {
+                throw new CommandFailure(
+                        "--application-id and --output-topic require the preset streams.");
+            }
+            return presets.isEmpty() ? ofOperations() : ofPresets(presets);
+        }
+
+        private List<AclBinding> ofPresets(List<AclPreset> presets) {
+            if (presets.size() < operations.size() || isDenied || isOnCluster) {
+                throw new CommandFailure(
+                        "A preset cannot be combined with operations, --deny or --cluster. Use separate commands.");
+            }
+            var names = new LinkedHashMap<String, String>();
+            BiConsumer<String, @Nullable String> use =
+                    (option, name) -> {
+                        if (name == null) {
+                            return;
+                        }
+                        if (name.isEmpty()) {
+                            throw new CommandFailure(option + " is empty. Specify a name.");
+                        }
+                        if (presets.stream().noneMatch(preset -> preset.accepts(option))) {
+                            throw new CommandFailure(
+                                    "%s does not apply to the preset %s. Remove it."
+                                            .formatted(option, String.join(" or ", operations)));
+                        }
+                        names.put(option, name);
+                    };
+            use.accept("--topic", topic);
+            use.accept("--group", group);
+            use.accept("--transactional-id", transactionalId);
+            use.accept("--application-id", applicationId);
+            use.accept("--output-topic", outputTopic);
+            PatternType pattern = isPrefix ? PatternType.PREFIXED : PatternType.LITERAL;
+            return presets.stream()
+                    .flatMap(preset -> preset.grants(names, pattern).stream())
+                    .distinct()
+                    .map(grant -> binding(grant.resource(), grant.operation()))
+                    .toList();
+        }
+
+        private AclBinding binding(ResourcePattern resource, AclOperation operation) {
+            return new AclBinding(
+                    resource,
+                    new AccessControlEntry(
+                            user.contains(":") ? user : "User:" + user,
+                            host,
+                            operation,
+                            isDenied ? AclPermissionType.DENY : AclPermissionType.ALLOW));
+        }
+
+        private List<AclBinding> ofOperations() {
             var resources = new ArrayList<ResourcePattern>();
             PatternType pattern = isPrefix ? PatternType.PREFIXED : PatternType.LITERAL;
             if (topic != null) {
@@ -122,16 +191,7 @@ final class AclCommand {
             var bindings = new ArrayList<AclBinding>();
             for (ResourcePattern resource : resources) {
                 for (String operation : operations) {
-                    bindings.add(
-                            new AclBinding(
-                                    resource,
-                                    new AccessControlEntry(
-                                            user.contains(":") ? user : "User:" + user,
-                                            host,
-                                            operation(operation),
-                                            isDenied
-                                                    ? AclPermissionType.DENY
-                                                    : AclPermissionType.ALLOW)));
+                    bindings.add(binding(resource, operation(operation)));
                 }
             }
             return bindings;
@@ -154,7 +214,7 @@ final class AclCommand {
             @Option(
                             names = "--user",
                             paramLabel = "NAME",
-                            description = "Only the ACLs of this user.")
+                            description = "Only the ACLs of this user or Group:NAME.")
                     @Nullable String user)
             throws ExecutionException, InterruptedException {
         try (Admin admin = on.admin()) {
@@ -175,9 +235,12 @@ final class AclCommand {
     @Command(
             name = "add",
             description = {
-                "Add ACLs that allow or deny operations for a user.",
-                "To consume in a group, a user needs read permission on both the topic"
-                        + " and the group."
+                "Add ACLs that allow or deny operations for a user or user group.",
+                "A preset adds all ACLs that a kind of client needs:",
+                "  producer  --topic [--transactional-id]",
+                "  consumer  --topic --group",
+                "  streams   --application-id --topic [--output-topic]",
+                "  operator  (can describe everything, but cannot read records)"
             },
             mixinStandardHelpOptions = true)
     int add(@Mixin Cluster on, @Mixin Output as, @Mixin About about)

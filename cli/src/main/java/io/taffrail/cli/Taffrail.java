@@ -1,5 +1,8 @@
 package io.taffrail.cli;
 
+import io.taffrail.cli.access.ApiKeyCommand;
+import io.taffrail.cli.access.QuotaCommand;
+import io.taffrail.cli.access.UserGroupCommand;
 import io.taffrail.cli.bench.BenchCommand;
 import io.taffrail.cli.cluster.ClusterCommand;
 import io.taffrail.cli.command.CommandFailure;
@@ -51,7 +54,10 @@ import picocli.CommandLine.Option;
             ConnectorCommand.class,
             DoctorCommand.class,
             UserCommand.class,
+            UserGroupCommand.class,
+            ApiKeyCommand.class,
             AclCommand.class,
+            QuotaCommand.class,
             SecureCommand.class,
             BenchCommand.class,
             CompletionCommand.class,

@@ -3,9 +3,11 @@ package io.taffrail.cli;
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
+import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.cli.command.SignIn;
 import io.taffrail.plan.Plan;
 import java.io.Console;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
@@ -25,10 +28,11 @@ import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
 import org.apache.kafka.common.acl.AclOperation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code taffrail user list|set-password|delete}: who can sign in, at whatever door. */
-@Command(name = "user", description = "List users, set their passwords, and delete them.")
+/** {@code taffrail user list|add|set-password|delete}. */
+@Command(name = "user", description = "List, add and delete users, and set their passwords.")
 final class UserCommand {
 
     /** What Kafka's own tool uses. */
@@ -73,6 +77,21 @@ final class UserCommand {
     }
 
     @Command(
+            name = "add",
+            description =
+                    "Create a user. Fails if the user already has a password. The password is read from a prompt or from standard input.",
+            mixinStandardHelpOptions = true)
+    int add(
+            @Mixin Cluster on,
+            @Mixin Output as,
+            @Mixin Planned planned,
+            @Parameters(paramLabel = "USER", description = "The user name.") String user)
+            throws ExecutionException, InterruptedException, IOException {
+        return alter(
+                on, as, planned, user, upsertions(user), "would be created", "was created", true);
+    }
+
+    @Command(
             name = "set-password",
             description =
                     "Set a user's password, creating the user if necessary. The"
@@ -85,7 +104,18 @@ final class UserCommand {
             @Mixin Planned planned,
             @Parameters(paramLabel = "USER", description = "The user name.") String user)
             throws ExecutionException, InterruptedException, IOException {
+        return alter(
+                on,
+                as,
+                planned,
+                user,
+                upsertions(user),
+                "would get a new password",
+                "has a new password for Kafka and HTTP clients",
+                false);
+    }
 
+    private static List<UserScramCredentialAlteration> upsertions(String user) throws IOException {
         String password = password(user);
         var changes = new ArrayList<UserScramCredentialAlteration>();
         for (ScramMechanism mechanism : MECHANISMS) {
@@ -93,14 +123,7 @@ final class UserCommand {
                     new UserScramCredentialUpsertion(
                             user, new ScramCredentialInfo(mechanism, ITERATIONS), password));
         }
-        return alter(
-                on,
-                as,
-                planned,
-                user,
-                changes,
-                "would get a new password",
-                "has a new password for Kafka and HTTP clients");
+        return changes;
     }
 
     private static String password(String user) throws IOException {
@@ -127,15 +150,54 @@ final class UserCommand {
 
     @Command(
             name = "delete",
-            description = "Delete a user's password. The user's ACLs remain until you remove them.",
+            description = {
+                "Delete a user and end all of the user's access.",
+                "Revokes the password, API keys, tokens and dashboard sessions, and removes the group memberships and allow ACLs. Without a gateway, groups and ACLs remain."
+            },
             mixinStandardHelpOptions = true)
     int delete(
             @Mixin Cluster on,
             @Mixin Output as,
             @Mixin Planned planned,
+            @Option(
+                            names = "--force",
+                            description =
+                                    "Delete the last administrator, or revoke the tokens of a user who is known only to an identity provider.")
+                    boolean isForced,
             @Parameters(paramLabel = "USER", description = "The user name.") String user)
             throws ExecutionException, InterruptedException {
+        Optional<GatewayClient> gateway = on.findGateway();
+        if (gateway.isEmpty()) {
+            return deletePassword(on, as, planned, isForced, user);
+        }
+        String path = "users/" + GatewayClient.encoded(user) + (isForced ? "?force=true" : "");
+        try {
+            gateway.get().send(planned, "DELETE", path, null);
+        } catch (CommandFailure e) {
+            throw new CommandFailure(
+                    String.valueOf(e.getMessage()).replace("force=true", "--force"));
+        }
+        return report(
+                as,
+                planned,
+                user,
+                planned.isDryRun()
+                        ? "would be deleted, and all of the user's access would end"
+                        : "was deleted, and all of the user's access has ended");
+    }
 
+    /**
+     * Kafka's protocol does not reveal who is an administrator. But the caller is one, so only
+     * deleting the caller can lock the caller out.
+     */
+    private static int deletePassword(
+            Cluster on, Output as, Planned planned, boolean isForced, String user)
+            throws ExecutionException, InterruptedException {
+        if (!isForced && SignIn.present().user().equals(Optional.of(user))) {
+            throw new CommandFailure(
+                    "You are authenticated as %s, who may be the last administrator. Specify a gateway with --http to check that, or add --force."
+                            .formatted(user));
+        }
         List<UserScramCredentialAlteration> changes;
         try (Admin admin = on.admin()) {
             UserScramCredentialsDescription known =
@@ -151,7 +213,9 @@ final class UserCommand {
                                     info -> new UserScramCredentialDeletion(user, info.mechanism()))
                             .toList();
         }
-        return alter(on, as, planned, user, changes, "would be deleted", "was deleted");
+        System.err.println(
+                "No gateway was found, so the user's ACLs and group memberships remain. To remove them, run the command with --http.");
+        return alter(on, as, planned, user, changes, "would be deleted", "was deleted", false);
     }
 
     private static int alter(
@@ -161,7 +225,8 @@ final class UserCommand {
             String user,
             List<UserScramCredentialAlteration> changes,
             String intended,
-            String done)
+            String done,
+            boolean mustBeNew)
             throws ExecutionException, InterruptedException {
         boolean dryRun = planned.isDryRun();
         try (Admin admin = on.admin()) {
@@ -170,6 +235,11 @@ final class UserCommand {
             }
             boolean exists =
                     Futures.get(admin.describeUserScramCredentials().users()).contains(user);
+            if (exists && mustBeNew) {
+                throw new CommandFailure(
+                        "User %s already exists. Change the password with `taffrail user set-password`."
+                                .formatted(user));
+            }
             if (planned.confirm(
                     Plan.of(
                             changes.getFirst() instanceof UserScramCredentialDeletion
@@ -182,10 +252,15 @@ final class UserCommand {
                 admin.alterUserScramCredentials(changes).all().get();
             }
         }
+        return report(as, planned, user, dryRun ? intended : done);
+    }
+
+    private static int report(Output as, Planned planned, String user, String result) {
         if (as.isJson()) {
-            Output.json(System.out, planned.json(Map.of("user", user, "dry_run", dryRun)));
+            Output.json(
+                    System.out, planned.json(Map.of("user", user, "dry_run", planned.isDryRun())));
         } else {
-            System.out.println(user + " " + (dryRun ? intended : done));
+            System.out.println(user + " " + result);
         }
         return 0;
     }

@@ -51,7 +51,12 @@ class CommandsTest {
                     "connector restart",
                     "connector delete",
                     "user set-password",
+                    "user add",
                     "user delete",
+                    "user-group remove",
+                    "api-key revoke",
+                    "quota set",
+                    "quota delete",
                     "acl add",
                     "acl remove",
                     "secure",
@@ -99,6 +104,20 @@ class CommandsTest {
         assertThat(Captured.run("cluster", command, "--data", empty.toString(), "broker-1"))
                 .satisfies(run ->
                         assertThat(run.output()).contains("There is no cluster in " + empty));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-babcdefghij", "-habcdefghij", "--abcdefghij", "abcdefghijkl"})
+    void anApiKeyIdMayStartWithADash(String id) {
+        CommandLine revoke =
+                Taffrail.commandLine()
+                        .parseArgs("api-key", "revoke", id, "--dry-run")
+                        .asCommandLineList()
+                        .getLast();
+
+        assertThat(revoke.getCommandSpec().positionalParameters().getFirst().<String>getValue())
+                .isEqualTo(id);
+        assertThat(revoke.getParseResult().hasMatchedOption("--dry-run")).isTrue();
     }
 
     @Test

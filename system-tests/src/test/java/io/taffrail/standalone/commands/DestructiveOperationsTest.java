@@ -59,7 +59,7 @@ class DestructiveOperationsTest {
 
     private static final Pattern HARMLESS_COMMANDS =
             Pattern.compile(
-                    ".* (list|describe|get|check|infer|plugins|export)|topic create|schema register|cluster (info|health|events|status|up|start|resume)|produce|consume|sql|doctor|secure|bench|completion|version|help");
+                    ".* (list|describe|get|check|infer|plugins|export)|topic create|api-key create|user-group add|schema register|cluster (info|health|events|status|up|start|resume)|produce|consume|sql|doctor|secure|bench|completion|version|help");
 
     /** They need several nodes. The gateway's MultiNodePlansTest runs them. */
     private static final Set<String> MULTI_NODE_ROUTES =
@@ -327,7 +327,7 @@ class DestructiveOperationsTest {
     }
 
     private String fill(String text) {
-        return text.replace("$N", name).replace("$STRAY", strayLog);
+        return text.replace("$N", name).replace("$STRAY", strayLog).replace("$KEY", keyId);
     }
 
     private String observe(String state) {
@@ -337,6 +337,10 @@ class DestructiveOperationsTest {
             }
             case "stray" -> {
                 return Boolean.toString(Files.exists(Path.of(strayLog)));
+            }
+            case "quota" -> {
+                return Boolean.toString(
+                        node.call("GET", "quotas", "").toString().contains('"' + name + '"'));
             }
             case "login" -> {
                 return Integer.toString(node.send(name, "GET", "/v3/clusters", "").statusCode());
@@ -410,6 +414,11 @@ class DestructiveOperationsTest {
             }
             case "user" -> node.call("PUT", fill("users/$N"), "{'password':'s3cret'}");
             case "member" -> node.call("PUT", fill("user-groups/$N/members/$N"), "");
+            case "quota" ->
+                    node.call(
+                            "POST",
+                            "quotas:alter",
+                            fill("{'user':'$N','quotas':{'consumer_byte_rate':1000}}"));
             case "acl" -> allow(name, "READ", "TOPIC", "t");
             case "key" ->
                     keyId =

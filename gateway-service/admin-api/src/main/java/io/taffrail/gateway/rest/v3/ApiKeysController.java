@@ -153,7 +153,7 @@ public final class ApiKeysController {
         if (cluster.answer(cluster.accessAdmin().keys(key.user())).isEmpty()) {
             throw Cluster.rejected(
                     Rejection.DELEGATION_TOKEN_AUTHORIZATION_FAILED,
-                    "Revoking another user's API key requires the CREATE_TOKENS permission for that user.");
+                    "Not authorized: revoking another user's API key requires the CREATE_TOKENS permission for that user.");
         }
         return Plan.of("revoke_api_key", "id", id, "user_name", key.user());
     }

@@ -1,0 +1,125 @@
+package io.taffrail.cli.access;
+
+import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.command.GatewayClient;
+import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Planned;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** {@code taffrail user-group list|add|remove}. */
+@Command(
+        name = "user-group",
+        description = "Manage groups of users, which ACLs name as Group:NAME.")
+public final class UserGroupCommand {
+
+    @Command(
+            name = "list",
+            description =
+                    "List user groups and their members. Groups from token claims are not listed.",
+            mixinStandardHelpOptions = true)
+    int list(@Mixin Cluster on, @Mixin Output as) throws InterruptedException {
+        List<JsonNode> groups = Listings.get(on.gateway(), "user-groups");
+        if (as.isJson()) {
+            Output.jsonLines(
+                    System.out,
+                    groups.stream()
+                            .map(group -> Listings.fields(group, List.of("group_name", "members")))
+                            .toList());
+        } else {
+            Output.table(
+                    System.out,
+                    List.of("GROUP", "MEMBERS"),
+                    groups.stream().map(UserGroupCommand::row).toList());
+        }
+        return 0;
+    }
+
+    private static List<String> row(JsonNode group) {
+        return List.of(
+                Listings.cell(group, "group_name"),
+                group.path("members")
+                        .valueStream()
+                        .map(member -> Listings.cell(member.asString("")))
+                        .collect(Collectors.joining(", ")));
+    }
+
+    @Command(
+            name = "add",
+            description = "Add users to a group. A group exists while it has members.",
+            mixinStandardHelpOptions = true)
+    int add(
+            @Mixin Cluster on,
+            @Mixin Output as,
+            @Parameters(index = "0", paramLabel = "GROUP", description = "The group name.")
+                    String group,
+            @Parameters(
+                            index = "1..*",
+                            arity = "1..*",
+                            paramLabel = "USER",
+                            description = "The user names.")
+                    List<String> users)
+            throws InterruptedException {
+        GatewayClient gateway = on.gateway();
+        String cluster = gateway.clusterPath();
+        for (String user : users) {
+            gateway.send("PUT", cluster + "/" + path(group, user), null);
+            if (as.isJson()) {
+                Output.json(System.out, Map.of("group_name", name(group), "user_name", user));
+            } else {
+                System.out.println("added " + user + " to " + name(group));
+            }
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "remove",
+            description = "Remove a user from a group.",
+            mixinStandardHelpOptions = true)
+    int remove(
+            @Mixin Cluster on,
+            @Mixin Output as,
+            @Mixin Planned planned,
+            @Parameters(index = "0", paramLabel = "GROUP", description = "The group name.")
+                    String group,
+            @Parameters(index = "1", paramLabel = "USER", description = "The user name.")
+                    String user)
+            throws InterruptedException {
+        on.gateway().send(planned, "DELETE", path(group, user), null);
+        boolean dryRun = planned.isDryRun();
+        if (as.isJson()) {
+            Output.json(
+                    System.out,
+                    planned.json(
+                            Map.of(
+                                    "group_name",
+                                    name(group),
+                                    "user_name",
+                                    user,
+                                    "dry_run",
+                                    dryRun)));
+        } else {
+            System.out.println(
+                    (dryRun ? "would remove " : "removed ") + user + " from " + name(group));
+        }
+        return 0;
+    }
+
+    private static String path(String group, String user) {
+        return "user-groups/"
+                + GatewayClient.encoded(name(group))
+                + "/members/"
+                + GatewayClient.encoded(user);
+    }
+
+    /** Also accepts the form that ACLs use. */
+    private static String name(String group) {
+        return group.replaceFirst("^Group:", "");
+    }
+}
