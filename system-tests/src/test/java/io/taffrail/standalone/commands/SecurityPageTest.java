@@ -1,6 +1,7 @@
 package io.taffrail.standalone.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.taffrail.standalone.Node;
 import io.taffrail.standalone.Program;
@@ -9,6 +10,7 @@ import io.taffrail.standalone.TaffrailCommand;
 import io.taffrail.standalone.http.ConsoleStep;
 import io.taffrail.standalone.manual.Manual;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -33,8 +35,8 @@ class SecurityPageTest {
     @BeforeAll
     static void secure() throws Exception {
         data = directory.resolve("data");
-        String said = run("", "secure", "--data", data.toString(), "--admin", "alice");
-        password = said.replaceAll("(?s).*password {2}(\\w+).*", "$1");
+        String said = run("", "secure", "--admin", "alice");
+        password = passwordIn(said);
         node = Node.up(data);
     }
 
@@ -77,6 +79,26 @@ class SecurityPageTest {
                 .contains("hello");
         assertThat(Program.shell(kcat + " -C -t letters -o beginning -e -q").output())
                 .contains("authoriz");
+        recoverThePassword();
+    }
+
+    private static void recoverThePassword() throws Exception {
+        ConsoleStep reset = Manual.PASSWORD_RESET.steps().getFirst();
+        String printed = asTyped(reset.command());
+        assertThat(printed).matches(ConsoleStep.pattern(reset.output()));
+        node.close();
+        node = Node.up(data);
+
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() ->
+                        assertThat(curl("alice:" + passwordIn(printed), "/topics").output())
+                                .contains("letters"));
+        assertThat(curl("alice:" + password, "/topics").output()).contains("\"error_code\":401");
+        assertThat(run("", "user", "list")).contains("bob");
+    }
+
+    private static String passwordIn(String output) {
+        return output.replaceAll("(?s).*password {2}(\\w+).*", "$1");
     }
 
     private static Program curl(String user, String rest) throws Exception {
@@ -109,7 +131,9 @@ class SecurityPageTest {
         }
         command.addAll(List.of(words));
         if (!words[0].equals("secure")) {
-            command.addAll(List.of("-b", node.bootstrapServers()));
+            command.addAll(List.of("-b", node.bootstrapServers(), "--http", node.httpUrl()));
+        } else {
+            command.addAll(List.of("--data", data.toString()));
         }
         return TaffrailCommand.runWithInput(input, command.toArray(String[]::new)).output();
     }

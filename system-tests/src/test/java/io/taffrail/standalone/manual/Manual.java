@@ -44,7 +44,8 @@ public enum Manual {
             "guides/authentication.md",
             "guides/authorization.md",
             "guides/quotas.md",
-            "guides/browser-tokens.md");
+            "guides/browser-tokens.md"),
+    PASSWORD_RESET("guides/security.md");
 
     static final Path DOCS = Path.of("..", "docs");
 
