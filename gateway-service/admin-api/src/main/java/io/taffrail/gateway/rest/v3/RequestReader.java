@@ -26,6 +26,8 @@ import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.cfg.CoercionAction;
+import tools.jackson.databind.cfg.CoercionInputShape;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.exc.InvalidFormatException;
 import tools.jackson.databind.exc.InvalidNullException;
@@ -44,6 +46,11 @@ public final class RequestReader extends AbstractHttpMessageConverter<Object> {
                     .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                     .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
                     .changeDefaultNullHandling(nulls -> nulls.withContentNulls(Nulls.FAIL))
+                    // An empty string would become null, which means "apply", "default" or
+                    // "remove".
+                    .withCoercionConfigDefaults(coercions ->
+                            coercions.setCoercion(
+                                    CoercionInputShape.EmptyString, CoercionAction.Fail))
                     .addHandler(new NullsAreNothing())
                     .build();
 

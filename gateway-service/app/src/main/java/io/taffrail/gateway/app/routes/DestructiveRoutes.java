@@ -18,6 +18,7 @@ import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -104,6 +105,11 @@ public final class DestructiveRoutes extends HttpFilter {
     /** The registry's routes are also served below a context. */
     private static final Pattern CONTEXT = Pattern.compile("^/contexts/[^/]+(?=/.)");
 
+    /** What clients send when they have no body. */
+    private static final Set<String> EMPTY_BODIES = Set.of("", "{}", "null", "\"\"");
+
+    private static final int EMPTY_BODY_BYTES_MAX = 16;
+
     private record Entry(Route route, PathPattern path, List<String> parameters) {}
 
     private static final List<Entry> ENTRIES =
@@ -125,7 +131,11 @@ public final class DestructiveRoutes extends HttpFilter {
     protected void doFilter(
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        if (request.getQueryString() != null && WRITES.contains(request.getMethod())) {
+        boolean mayHaveIgnoredInput =
+                request.getQueryString() != null
+                        || request.getRequestURI().contains(";")
+                        || (ignoresBody(request) && hasBody(request));
+        if (mayHaveIgnoredInput && WRITES.contains(request.getMethod())) {
             try {
                 check(request);
             } catch (ProblemException e) {
@@ -136,8 +146,11 @@ public final class DestructiveRoutes extends HttpFilter {
         chain.doFilter(request, response);
     }
 
-    private static void check(HttpServletRequest request) {
+    private static void check(HttpServletRequest request) throws IOException {
         Entry entry = find(request.getMethod(), request.getRequestURI());
+        if (entry != null) {
+            requireNothingIgnored(request);
+        }
         Set<String> seen = new HashSet<>();
         for (String name : PlanRequest.parameterNames(request)) {
             if (entry == null && PLAN_PARAMETER.matcher(name).matches()) {
@@ -154,6 +167,33 @@ public final class DestructiveRoutes extends HttpFilter {
                 throw rejected("The query parameter %s is repeated. Specify it once.", name);
             }
         }
+    }
+
+    private static void requireNothingIgnored(HttpServletRequest request) throws IOException {
+        String uri = request.getRequestURI();
+        // Spring drops the rest of a segment, and so would address group a for a;b.
+        if (uri.contains(";") && (uri.startsWith("/v3") || uri.startsWith("/ui"))) {
+            throw rejected("The path %s contains a semicolon. In a name, write it as %%3B.", uri);
+        }
+        if (ignoresBody(request) && hasBody(request)) {
+            byte[] start = request.getInputStream().readNBytes(EMPTY_BODY_BYTES_MAX + 1);
+            if (start.length > EMPTY_BODY_BYTES_MAX
+                    || !EMPTY_BODIES.contains(new String(start, StandardCharsets.UTF_8).strip())) {
+                throw rejected(
+                        "%s %s does not accept a request body. Put parameters such as dry_run in the query.",
+                        request.getMethod(), uri);
+            }
+        }
+    }
+
+    private static boolean ignoresBody(HttpServletRequest request) {
+        return request.getMethod().equals("DELETE")
+                || (request.getMethod().equals("POST")
+                        && request.getRequestURI().endsWith("/drain"));
+    }
+
+    private static boolean hasBody(HttpServletRequest request) {
+        return request.getContentLengthLong() > 0 || request.getHeader("Transfer-Encoding") != null;
     }
 
     private static ProblemException rejected(String format, Object... values) {

@@ -129,6 +129,35 @@ class AdministrationTest {
     }
 
     @Test
+    void inputThatADestructiveRouteWouldIgnoreIsRejected() throws Exception {
+        String path = CLUSTER + "/topics/kept";
+        String dryRun = "{\"dry_run\":true}";
+        send("POST", CLUSTER + "/topics", "{\"topic_name\":\"kept\"}");
+
+        assertThat(send("DELETE", path, dryRun).body()).contains("does not accept a request body");
+        assertThat(send("POST", CLUSTER + "/brokers/1/drain", dryRun).body())
+                .contains("does not accept a request body");
+        assertThat(send("DELETE", path + ";dry_run=true", "").body()).contains("semicolon");
+        assertThat(
+                        send(
+                                        "POST",
+                                        path + "/configs:alter",
+                                        "{\"data\":[],\"validate_only\":\"\"}")
+                                .body())
+                .contains("for validate_only. Expected true or false.");
+        assertThat(
+                        send(
+                                        "POST",
+                                        path + "/configs:alter?dry_run",
+                                        "{\"data\":[{\"name\":\"cleanup.policy\",\"value\":\"\"}]}")
+                                .body())
+                .as("an empty string is still a string")
+                .doesNotContain("Expected a string");
+
+        assertThat(send("DELETE", path, "{}").statusCode()).isEqualTo(204);
+    }
+
+    @Test
     void aTopicThatExistsIsRefusedAsConfluentDoes() throws Exception {
         gateway.cluster().addTopic("twice", 1);
         HttpResponse<String> answer = post(CLUSTER + "/topics", "{\"topic_name\":\"twice\"}");
