@@ -83,6 +83,11 @@ final class FoundRecord {
     }
 
     private static List<Header> headers(JsonNode json) {
+        if (json.hasNonNull("headers") && !json.path("headers").isObject()
+                || json.hasNonNull("header_list") && !json.path("header_list").isArray()) {
+            throw new IllegalArgumentException(
+                    "headers must be an object, and header_list an array of [name, value] pairs");
+        }
         List<Header> headers = new ArrayList<>();
         if (json.hasNonNull("header_list")) {
             json.path("header_list")

@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * record against them, so that the first invalid record stops the command before later ones are
  * sent.
  *
- * @param partitionCount 0 for a topic that the first record creates
+ * @param partitionCount 0 if the first record creates the topic and the count is unknown
  * @param batchBytesMax the topic's max.message.bytes, or the default if the user may not read it
  */
 record ProduceTarget(String topic, int partitionCount, int batchBytesMax, boolean isCompacted) {
@@ -40,16 +42,19 @@ record ProduceTarget(String topic, int partitionCount, int batchBytesMax, boolea
             if ("false".equals(broker.get("auto.create.topics.enable"))) {
                 throw MissingTopic.failure(topic);
             }
+            var wanted = new NewTopic(topic, Optional.empty(), Optional.empty());
+            CreateTopicsResult validated =
+                    admin.createTopics(
+                            List.of(wanted), new CreateTopicsOptions().validateOnly(true));
             if (isDryRun) {
-                var wanted = new NewTopic(topic, Optional.empty(), Optional.empty());
-                Futures.get(
-                        admin.createTopics(
-                                        List.of(wanted),
-                                        new CreateTopicsOptions().validateOnly(true))
-                                .all());
+                Futures.get(validated.all());
                 System.err.println("would create topic " + topic);
             }
-            return new ProduceTarget(topic, 0, bytes(broker.get("message.max.bytes")), false);
+            return new ProduceTarget(
+                    topic,
+                    partitionCount(validated, topic),
+                    bytes(broker.get("message.max.bytes")),
+                    false);
         }
         Permissions.require(described, AclOperation.WRITE);
         Map<String, String> settings = AdminView.topicSettings(admin, topic);
@@ -58,6 +63,14 @@ record ProduceTarget(String topic, int partitionCount, int batchBytesMax, boolea
                 described.partitions().size(),
                 bytes(settings.get("max.message.bytes")),
                 settings.getOrDefault("cleanup.policy", "").contains("compact"));
+    }
+
+    private static int partitionCount(CreateTopicsResult validated, String topic) {
+        try {
+            return Futures.get(validated.numPartitions(topic));
+        } catch (KafkaException unknown) {
+            return 0;
+        }
     }
 
     private static int bytes(@Nullable String setting) {

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthenticationException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -49,6 +50,10 @@ public final class Cluster {
     private final Function<String, @Nullable String> environment;
     private @Nullable String brokers;
     private @Nullable String id;
+
+    /** The cluster id of the gateway that listed the brokers, until they have confirmed it. */
+    private @Nullable String unconfirmedId;
+
     private boolean isGatewaySought;
     private Optional<String> gatewayUrl = Optional.empty();
 
@@ -137,6 +142,7 @@ public final class Cluster {
                             + gateway.url()
                             + " lists no brokers. Specify them with -b or TAFFRAIL_BROKERS.");
         }
+        unconfirmedId = gatewayId;
         return found;
     }
 
@@ -224,8 +230,30 @@ public final class Cluster {
         }
     }
 
-    public Properties properties() {
-        return properties(brokers());
+    public synchronized Properties properties() {
+        String servers = brokers();
+        if (unconfirmedId != null) {
+            requireCluster(servers, unconfirmedId);
+        }
+        return properties(servers);
+    }
+
+    /** Behind a tunnel, an advertised address such as localhost can lead to another cluster. */
+    private void requireCluster(String servers, String gatewayId) {
+        String found;
+        try (Admin admin = admin(properties(servers))) {
+            found = Futures.get(admin.describeCluster().clusterId());
+        } catch (AuthenticationException e) {
+            // The command's own requests fail in the same way, and doctor reports that as a step.
+            return;
+        }
+        if (!gatewayId.equals(found)) {
+            throw new CommandFailure(
+                    "The gateway at %s belongs to cluster %s, but from this machine, its broker addresses %s lead to cluster %s. Specify the brokers with -b."
+                            .formatted(http().text(), gatewayId, servers, found));
+        }
+        id = found;
+        unconfirmedId = null;
     }
 
     private static Properties properties(String servers) {

@@ -1,9 +1,11 @@
 package io.taffrail.cli.command;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -89,7 +92,7 @@ public final class GatewayClient {
         } catch (IOException e) {
             throw silence();
         }
-        if (response.statusCode() >= 400) {
+        if (response.statusCode() >= 300) {
             try (Stream<String> lines = response.body()) {
                 throw refusal(request, response.statusCode(), lines.collect(Collectors.joining()));
             }
@@ -151,7 +154,12 @@ public final class GatewayClient {
             return send(method, path.startsWith("/") ? path : clusterPath() + "/" + path, body);
         }
         // Gateways without the alias also ignore dry_run, and would apply the request.
-        if (exchange(request(LOCAL).GET().build()).statusCode() == 404) {
+        HttpRequest probe = request(LOCAL).GET().build();
+        HttpResponse<String> probed = exchange(probe);
+        if (probed.statusCode() >= 500) {
+            throw refusal(probe, probed.statusCode(), probed.body());
+        }
+        if (probed.statusCode() == 404) {
             throw new CommandFailure(
                     "The gateway at "
                             + url()
@@ -213,13 +221,20 @@ public final class GatewayClient {
     private HttpResponse<String> exchange(HttpRequest request) throws InterruptedException {
         try (HttpClient client = client().build()) {
             return client.send(request, BodyHandlers.ofString());
-        } catch (IOException e) {
+        } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException e) {
             throw silence();
+        } catch (IOException e) {
+            throw request.method().equals("GET")
+                    ? silence()
+                    : new CommandFailure(
+                            "The gateway at "
+                                    + url()
+                                    + " did not respond, and may have applied the request. Check the result before you retry.");
         }
     }
 
     private static JsonNode answer(HttpRequest request, HttpResponse<String> response) {
-        if (response.statusCode() >= 400) {
+        if (response.statusCode() >= 300) {
             throw refusal(request, response.statusCode(), response.body());
         }
         return read(request, response.statusCode(), response.body());
@@ -233,6 +248,11 @@ public final class GatewayClient {
     }
 
     private static CommandFailure refusal(HttpRequest request, int status, String text) {
+        if (status < 400) {
+            return new CommandFailure(
+                    "%s returned a redirect (status %d). Specify the gateway's own URL with --http or TAFFRAIL_HTTP."
+                            .formatted(request.uri(), status));
+        }
         JsonNode body = read(request, status, text);
         // Version 3 of the API uses another member for the message.
         String reason = body.path("detail").asString(body.path("message").asString(""));

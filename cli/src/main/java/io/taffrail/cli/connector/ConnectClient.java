@@ -212,7 +212,7 @@ public final class ConnectClient {
                             + ".");
         }
         JsonNode body = body(response);
-        if (status < 400) {
+        if (status < 300) {
             return body;
         }
         String reason = body.path("message").asString("");

@@ -59,6 +59,10 @@ final class ConfigCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         boolean isForAll = words.isEmpty() || words.size() == 1 && isLevel(words.getFirst());
         String subject = isForAll ? null : words.getFirst();
+        if (subject != null && subject.isEmpty()) {
+            throw new CommandFailure(
+                    "The subject is empty. Omit it to address the registry's default level.");
+        }
         String wanted = words.size() == 2 || isForAll && !words.isEmpty() ? words.getLast() : null;
         if (wanted != null && !isLevel(wanted)) {
             throw new CommandFailure(

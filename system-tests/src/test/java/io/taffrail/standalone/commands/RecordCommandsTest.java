@@ -3,6 +3,7 @@ package io.taffrail.standalone.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import io.taffrail.cli.Taffrail;
 import io.taffrail.standalone.Node;
 import io.taffrail.standalone.Program;
@@ -11,6 +12,7 @@ import io.taffrail.standalone.TaffrailCommand;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -208,6 +210,55 @@ class RecordCommandsTest {
 
         assertThat(run.exitCode()).isOne();
         assertThat(run.output()).contains("records were appended");
+    }
+
+    @Test
+    void anImportThatCannotBePreservedIsRejected() {
+        assertThat(
+                        run(
+                                        "{\"value\":\"v\",\"partition\":99}",
+                                        "produce",
+                                        topic,
+                                        "--records",
+                                        "--dry-run")
+                                .output())
+                .as("the topic would be created with fewer partitions")
+                .contains("has no partition 99");
+        for (String headers :
+                List.of("\"headers\":[{\"key\":\"a\",\"value\":\"b\"}]", "\"header_list\":\"a\"")) {
+            assertThat(
+                            run("{\"value\":\"v\"," + headers + "}", "produce", topic, "--records")
+                                    .output())
+                    .contains("line 1 is not a valid record");
+        }
+    }
+
+    @Test
+    void theBrokersThatAGatewayListsMustBelongToItsCluster() throws IOException {
+        create(topic);
+        URI broker = URI.create("//" + node.bootstrapServers());
+        byte[] listing =
+                "{\"data\":[{\"cluster_id\":\"other\",\"host\":\"%s\",\"port\":%d}]}"
+                        .formatted(broker.getHost(), broker.getPort())
+                        .getBytes(StandardCharsets.UTF_8);
+        HttpServer tunnel = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        tunnel.createContext(
+                "/",
+                exchange -> {
+                    exchange.sendResponseHeaders(200, listing.length);
+                    exchange.getResponseBody().write(listing);
+                    exchange.close();
+                });
+        tunnel.start();
+        try {
+            String url = "http://127.0.0.1:" + tunnel.getAddress().getPort();
+
+            assertThat(TaffrailCommand.run("topic", "delete", topic, "--http", url).output())
+                    .contains("belongs to cluster other");
+            assertThat(run("", "topic", "list").output()).contains(topic);
+        } finally {
+            tunnel.stop(0);
+        }
     }
 
     @Test
