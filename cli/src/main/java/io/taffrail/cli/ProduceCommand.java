@@ -244,7 +244,7 @@ final class ProduceCommand implements Callable<Integer> {
     private Properties properties(ProduceTarget target) {
         Properties properties = cluster.properties();
         properties.put("acks", acks);
-        properties.put("enable.idempotence", acks.equals("all"));
+        properties.put("enable.idempotence", acks.equals("all") || acks.equals("-1"));
         properties.put("compression.type", compression);
         properties.put("linger.ms", 5);
         properties.put("batch.size", Math.min(128 * 1024, target.batchBytesMax()));

@@ -155,7 +155,7 @@ final class Load {
         var properties = new Properties();
         properties.putAll(connection);
         properties.put("acks", acks);
-        properties.put("enable.idempotence", acks.equals("all"));
+        properties.put("enable.idempotence", acks.equals("all") || acks.equals("-1"));
         properties.put("linger.ms", lingerMs);
         properties.put("batch.size", 128 * 1024);
         properties.put("buffer.memory", 32 << 20);

@@ -22,6 +22,7 @@ import org.springframework.web.context.request.RequestContextHolder;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
@@ -44,6 +45,7 @@ public final class RequestReader extends AbstractHttpMessageConverter<Object> {
     private static final JsonMapper JSON =
             JsonMapper.builder()
                     .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                     .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
                     .changeDefaultNullHandling(nulls -> nulls.withContentNulls(Nulls.FAIL))
                     // An empty string would become null, which means "apply", "default" or
@@ -114,6 +116,10 @@ public final class RequestReader extends AbstractHttpMessageConverter<Object> {
         } catch (DatabindException e) {
             throw new ProblemException(Problem.badRequest(mismatch(e)));
         } catch (JacksonException e) {
+            if (String.valueOf(e.getOriginalMessage()).startsWith("Duplicate")) {
+                throw new ProblemException(
+                        Problem.badRequest(e.getOriginalMessage() + ". Specify each field once."));
+            }
             throw new ProblemException(
                     Problem.badRequest(
                             "The value of "

@@ -141,6 +141,13 @@ class AdministrationTest {
         assertThat(
                         send(
                                         "POST",
+                                        path + "/records:delete",
+                                        "{\"before\":\"latest\",\"partitions\":[0],\"partitions\":null}")
+                                .body())
+                .contains("partitions", "Specify each field once.");
+        assertThat(
+                        send(
+                                        "POST",
                                         path + "/configs:alter",
                                         "{\"data\":[],\"validate_only\":\"\"}")
                                 .body())
