@@ -181,7 +181,7 @@ export async function confirmations({ page, url, kafka, connectPort }) {
       },
     },
     "New password": { ...ofUser, open: () => press("New password").then(() => dialog.getByLabel(/^Password/).fill("typed-password")) },
-    "Delete password": { ...ofUser, open: () => press("Delete password") },
+    "Delete user": { ...ofUser, open: () => press("Delete user") },
     "Add ACL": { create: ofUser.create, path: ofUser.path, open: (name) => press("Add ACL").then(() => dialog.getByLabel("Name", { exact: true }).fill(name)), state: acls },
     "Remove ACL": {
       create: (name) => api("POST", `${CLUSTER}/acls`, acl(name)),

@@ -76,7 +76,7 @@ export function Shell() {
           </svg>
           <span>Taffrail</span>
         </Link>
-        {SECTIONS.map((section) => (
+        {SECTIONS.filter((section) => section.entries.some((entry) => isOffered(entry, session))).map((section) => (
           <div key={section.name} className={styles.section}>
             <p>{section.name}</p>
             {section.entries
@@ -91,7 +91,7 @@ export function Shell() {
           <ThemeChoice />
           <p>
             <a href={`${prefix}/swagger-ui.html`}>API</a>
-            <a href={`${prefix}/actuator/prometheus`}>Metrics</a>
+            {seesCluster && <a href={`${prefix}/actuator/prometheus`}>Metrics</a>}
             <button type="button" onClick={() => setOverlay("help")}>
               Help <kbd>?</kbd>
             </button>

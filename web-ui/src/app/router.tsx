@@ -230,8 +230,14 @@ const follow = createRoute({
 const security = createRoute({
   getParentRoute: () => root,
   path: "/security",
-  validateSearch: (search: Record<string, unknown>) => chosen({ user: text(search.user) }),
+  validateSearch: (search: Record<string, unknown>) => chosen({ user: text(search.user), group: text(search.group), q: text(search.q) }),
   component: lazyRouteComponent(() => import("../pages/security/Security"), "Security"),
+});
+
+const account = createRoute({
+  getParentRoute: () => root,
+  path: "/account",
+  component: lazyRouteComponent(() => import("../pages/security/Account"), "Account"),
 });
 
 const sql = createRoute({
@@ -290,6 +296,7 @@ export const router = createRouter({
     topology,
     reassign,
     security,
+    account,
   ]),
   // A page keeps no state, such as an open dialog, from one resource to the next.
   defaultRemountDeps: ({ params }) => params,

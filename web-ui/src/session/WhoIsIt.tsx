@@ -1,3 +1,4 @@
+import { Link } from "@tanstack/react-router";
 import { useAction } from "../api/useAction";
 import { ANONYMOUS, type Session, signOut } from "./session";
 
@@ -14,7 +15,9 @@ export function WhoIsIt({ session }: { session: Session }) {
   }
   return (
     <p>
-      <span title="signed in">{session.user}</span>
+      <Link to="/account" title="Your account">
+        {session.user}
+      </Link>
       <button type="button" onClick={() => leaving.run()}>
         Sign out
       </button>

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { setPassword } from "../../api/access";
+import { addUser, setPassword } from "../../api/access";
 import { Confirm } from "../../design/Confirm";
 import { Field } from "../../design/Controls";
 
@@ -13,7 +13,7 @@ export function PasswordDialog({ clusterId, user = "", hasPassword = false, onCl
       title={isNew ? "Add a user" : `New password for ${user}`}
       onClose={onClose}
       action={isNew ? "Add user" : "Set password"}
-      change={name !== "" && password !== "" ? setPassword(clusterId, name, password) : null}
+      change={name !== "" && password !== "" ? (isNew ? addUser : setPassword)(clusterId, name, password) : null}
       mismatch={({ targets: [now] }) =>
         now?.exists === hasPassword ? null : hasPassword ? `The password of ${name} was deleted. Reload the page.` : `User ${name} already exists. To replace the password, reload the page and select the user.`
       }
@@ -25,7 +25,7 @@ export function PasswordDialog({ clusterId, user = "", hasPassword = false, onCl
           <input value={name} onChange={(event) => setName(event.target.value.trim())} spellCheck={false} autoComplete="off" />
         </Field>
       )}
-      <Field label="Password" hint={isNew ? "The password cannot be retrieved later" : "Connections and sessions that use the old password are closed"}>
+      <Field label="Password" hint={isNew ? "The password cannot be retrieved later" : "Connections, sessions and API keys that were derived from the old password are revoked"}>
         <input type="password" value={password} onChange={(event) => setTyped(event.target.value)} autoComplete="new-password" />
       </Field>
     </Confirm>

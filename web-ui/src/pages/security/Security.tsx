@@ -1,7 +1,7 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { useState } from "react";
-import { aclsOf, keysOf, usersOf } from "../../api/access";
+import { aclsOf, keysOf, userGroupsOf, usersOf } from "../../api/access";
 import { useClusterId } from "../../api/useClusterId";
 import { Button } from "../../design/Controls";
 import { Empty, PageHead, Panel } from "../../design/Panel";
@@ -10,11 +10,14 @@ import { Tag } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { plural } from "../../format/numbers";
 import { mayOnCluster, useSession } from "../../session/session";
-import { byUser, type Person } from "./byUser";
+import { AclList } from "./Acls";
+import { byGroup, byUser, namedBy, type Person } from "./byUser";
 import { PasswordDialog } from "./PasswordDialog";
 import { PersonPanel } from "./PersonPanel";
 import { Question } from "./Question";
+import { Quotas } from "./Quotas";
 import styles from "./Security.module.css";
+import { UserGroups } from "./UserGroups";
 
 const route = getRouteApi("/security");
 
@@ -24,12 +27,13 @@ const NO_AUTHORIZER = 40_002;
 const COLUMNS: Column<Person>[] = [
   { key: "name", title: "User", width: "minmax(150px, 1.4fr)", cell: (person) => <b>{person.name === "*" ? "all users (*)" : person.name}</b> },
   { key: "password", title: "Password", width: "96px", cell: (person) => (person.hasPassword ? <Tag>set</Tag> : <span className="soft">none</span>) },
+  { key: "groups", title: "Groups", width: "minmax(120px, 1fr)", cell: (person) => person.groups.join(", ") },
   { key: "acls", title: "ACLs", width: "64px", numeric: true, cell: (person) => person.acls.length },
   { key: "keys", title: "API keys", width: "80px", numeric: true, cell: (person) => person.keys.length },
 ];
 
 export function Security() {
-  const { user } = route.useSearch();
+  const { user, group, q = "" } = route.useSearch();
   const navigate = route.useNavigate();
   const clusterId = useClusterId();
   const session = useSession();
@@ -39,12 +43,15 @@ export function Security() {
   const users = useQuery({ queryKey: ["access", "users"], queryFn: () => usersOf(clusterId!), enabled });
   const acls = useQuery({ queryKey: ["access", "acls"], queryFn: () => aclsOf(clusterId!), enabled });
   const keys = useQuery({ queryKey: ["access", "keys"], queryFn: () => keysOf(clusterId!), enabled });
+  const groups = useQuery({ queryKey: ["access", "groups"], queryFn: () => userGroupsOf(clusterId!), enabled });
   const isOpen = failureOf(acls)?.error_code === NO_AUTHORIZER;
 
-  if (users.data === undefined || failureOf(users) !== null || clusterId === undefined || acls.isPending || keys.isPending) return <Pending of={users} rows={8} />;
-  const people = byUser(users.data, acls.data ?? [], keys.data ?? []);
+  if (users.data === undefined || failureOf(users) !== null || clusterId === undefined || acls.isPending || keys.isPending || groups.isPending) return <Pending of={users} rows={8} />;
+  const people = byUser(users.data, acls.data ?? [], keys.data ?? [], groups.data ?? []);
   const chosen = people.find((person) => person.name === user);
   const mayChange = mayOnCluster(session, "ALTER");
+  const show = (search: { user?: string; group?: string }, query = q, replace = false) => void navigate({ search: { ...search, ...(query === "" ? {} : { q: query }) }, replace, resetScroll: !replace });
+  const selection = { ...(user === undefined ? {} : { user }), ...(group === undefined ? {} : { group }) };
   const refresh = () => void cache.invalidateQueries({ queryKey: ["access"] });
 
   return (
@@ -71,20 +78,28 @@ export function Security() {
         )}
         {!isOpen && <Failure of={acls} title="The ACLs could not be loaded" />}
         <Failure of={keys} title="The API keys could not be loaded" />
+        <Failure of={groups} title="The user groups could not be loaded" />
         <Panel title="Users" flush>
           <Table
             label="Users"
-            columns={COLUMNS.filter(({ key }) => !((key === "acls" && acls.isError && !isOpen) || (key === "keys" && keys.isError)))}
+            columns={COLUMNS.filter(({ key }) => !((key === "acls" && acls.isError && !isOpen) || (key === "keys" && keys.isError) || (key === "groups" && groups.isError)))}
             count={people.length}
             rowAt={(index) => people[index]}
             keyAt={(index) => people[index]?.name ?? index}
-            onRow={(person) => void navigate({ search: { user: person.name } })}
+            onRow={(person) => show({ user: person.name })}
             isMarked={(person) => person.name === user}
             empty={<Empty title="No users yet" />}
           />
         </Panel>
         {chosen !== undefined && <PersonPanel key={chosen.name} person={chosen} clusterId={clusterId} hasAuthorizer={!isOpen} mayChange={mayChange} onChanged={refresh} />}
+        {groups.data !== undefined && (
+          <UserGroups groups={byGroup(groups.data, acls.data ?? [])} selected={group} onSelect={(name) => show({ group: name })} clusterId={clusterId} hasAuthorizer={!isOpen} mayChange={mayChange} onChanged={refresh} />
+        )}
+        {acls.data !== undefined && (
+          <AclList acls={acls.data} query={q} onQuery={(query) => show(selection, query, true)} onSelect={(acl) => show(namedBy(acl.principal))} clusterId={clusterId} mayChange={mayChange} onChanged={refresh} />
+        )}
         <Question user={user ?? ""} />
+        {mayOnCluster(session, "DESCRIBE_CONFIGS") && <Quotas clusterId={clusterId} mayChange={mayOnCluster(session, "ALTER_CONFIGS")} />}
       </div>
       {isAdding && <PasswordDialog clusterId={clusterId} onClose={() => setAdding(false)} onDone={refresh} />}
     </>
