@@ -19,6 +19,11 @@ final class FollowerProgress {
     private long caughtUpMs;
     private long fetchedMs;
     private long leaderEndWhenFetched = UNKNOWN;
+
+    /** An earlier end of the leader's log that the follower has yet to reach, and its time. */
+    private long goalOffset = UNKNOWN;
+
+    private long goalMs;
     private boolean isAway;
     private boolean wasRemovedWhileActive;
 
@@ -65,6 +70,12 @@ final class FollowerProgress {
             // It has all that there was when it asked last: a busy leader is never caught up with.
             caughtUpMs = Math.max(caughtUpMs, fetchedMs);
         }
+        // Under heavy writes, a follower stays several fetches behind, but only for a short time.
+        if (fetchOffset >= goalOffset) {
+            caughtUpMs = goalOffset == UNKNOWN ? caughtUpMs : Math.max(caughtUpMs, goalMs);
+            goalOffset = leaderEndOffset;
+            goalMs = nowMs;
+        }
         isAway = false;
         wasRemovedWhileActive = false;
         nodeEpoch = ofNodeEpoch;
@@ -90,6 +101,7 @@ final class FollowerProgress {
         isAway = true;
         caughtUpMs = LONG_AGO_MS;
         leaderEndWhenFetched = UNKNOWN;
+        goalOffset = UNKNOWN;
     }
 
     /**
