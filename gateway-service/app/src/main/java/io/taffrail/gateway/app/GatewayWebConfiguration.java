@@ -169,11 +169,7 @@ public class GatewayWebConfiguration {
     FilterRegistrationBean<ForwardedHeaderFilter> proxiedDescriptions() {
         var registration = new FilterRegistrationBean<>(new ForwardedHeaderFilter());
         registration.addUrlPatterns(
-                "/swagger-ui.html",
-                "/swagger-ui/*",
-                "/openapi.json",
-                "/openapi.json/*",
-                "/ui/v1/session/*");
+                "/swagger-ui.html", "/swagger-ui/*", "/openapi.json", "/openapi.json/*");
         registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 1);
         return registration;
     }

@@ -1,6 +1,7 @@
 package io.taffrail.gateway.app.signin;
 
 import io.taffrail.gateway.link.Accounts;
+import io.taffrail.gateway.origin.ClientAddress;
 import io.taffrail.gateway.origin.OriginFilter;
 import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.Caller;
@@ -146,6 +147,6 @@ final class SessionCookies implements SecurityContextRepository {
 
     /** Whether the browser uses TLS, if only as far as a proxy. */
     static boolean isEncrypted(HttpServletRequest request) {
-        return request.isSecure() || "https".equals(request.getHeader("X-Forwarded-Proto"));
+        return request.isSecure() || ClientAddress.base(request).startsWith("https:");
     }
 }

@@ -20,7 +20,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Date;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
@@ -159,6 +161,43 @@ class OpenIdSignInTest {
         String session = cookie(back, "taffrail-session");
         assertThat(secured.get("/ui/v1/session", "Cookie", session).body())
                 .contains("\"hasOpenId\":true", "\"user\":\"root\"");
+    }
+
+    @Test
+    void behindAProxyTheBrowserReturnsBelowItsPrefix() throws Exception {
+        List<String> proxy =
+                List.of(
+                        "X-Forwarded-Host",
+                        "example.org",
+                        "X-Forwarded-Proto",
+                        "https",
+                        "X-Forwarded-Prefix",
+                        "/kafka");
+        HttpResponse<String> left =
+                secured.get("/ui/v1/session/openid/provider", proxy.toArray(String[]::new));
+        Map<String, String> query =
+                UriComponentsBuilder.fromUriString(
+                                left.headers().firstValue("Location").orElseThrow())
+                        .build()
+                        .getQueryParams()
+                        .toSingleValueMap();
+        NONCE.set(query.get("nonce"));
+
+        assertThat(query)
+                .containsEntry(
+                        "redirect_uri", "https://example.org/kafka/ui/v1/session/code/provider");
+        assertThat(left.headers().firstValue("Set-Cookie").orElseThrow())
+                .contains("Path=/kafka/ui/v1/session/;", "Secure");
+
+        List<String> headers = new ArrayList<>(proxy);
+        headers.addAll(List.of("Cookie", cookie(left, "taffrail-openid")));
+        HttpResponse<String> back =
+                secured.get(
+                        "/ui/v1/session/code/provider?code=c&state=" + query.get("state"),
+                        headers.toArray(String[]::new));
+
+        assertThat(back.headers().firstValue("Location")).hasValue("../../../");
+        assertThat(cookie(back, "taffrail-session")).isNotEmpty();
     }
 
     @Test
