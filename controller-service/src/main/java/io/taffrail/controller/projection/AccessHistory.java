@@ -4,6 +4,7 @@ import io.taffrail.controller.projection.History.Told;
 import io.taffrail.kernel.access.AccessChange.Audit;
 import io.taffrail.kernel.access.Account;
 import io.taffrail.kernel.access.Acl;
+import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.kernel.metadata.MetadataEvent.AccessEvent;
@@ -60,14 +61,16 @@ final class AccessHistory {
             case ApiKeyChanged e
                     when e.key() != null && image.access().apiKeys().containsKey(e.id()) ->
                     null;
-            case ApiKeyChanged e ->
-                    user(
-                            "API_KEY_CHANGED",
-                            e.key() == null ? e.id() : e.key().user(),
-                            fact(
-                                    "key",
-                                    image.access().apiKeys().containsKey(e.id()) ? e.id() : null),
-                            fact("key", e.key() == null ? null : e.id()));
+            case ApiKeyChanged e -> {
+                ApiKey before = image.access().apiKeys().get(e.id());
+                yield user(
+                        "API_KEY_CHANGED",
+                        e.key() == null ? e.id() : e.key().user(),
+                        before == null
+                                ? null
+                                : new TreeMap<>(Map.of("key", e.id(), "user", before.user())),
+                        fact("key", e.key() == null ? null : e.id()));
+            }
         };
     }
 

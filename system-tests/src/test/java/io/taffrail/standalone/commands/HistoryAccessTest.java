@@ -100,6 +100,56 @@ class HistoryAccessTest {
     }
 
     @Test
+    void aSchemaDeletionIsRecordedUnderTheSubjectThatItDeleted() {
+        for (String subject :
+                List.of("named-1", "named-2", ":.other:named-3", "%3Bnamed-4", "named-5")) {
+            node.call("POST", "/subjects/" + subject + "/versions", "{'schema':'\\'long\\''}");
+        }
+        node.call("PUT", "/config/nickname", "{'alias':'named-1'}");
+
+        node.call("DELETE", "/subjects/nickname", "");
+        node.call("DELETE", "/%63ontexts/:.:/subjects/named-2", "");
+        node.call("DELETE", "/contexts/.other/subjects/named-3", "");
+        node.call("DELETE", "/subjects/;named-4", "");
+        node.call("DELETE", "/contexts//subjects/named-5", "");
+
+        await().untilAsserted(() ->
+                assertThat(events("type=schema_deleted&q=named-", "subject"))
+                        .containsExactlyInAnyOrder(
+                                "subject named-1",
+                                "subject named-2",
+                                "subject :.other:named-3",
+                                "subject ;named-4",
+                                "subject named-5"));
+    }
+
+    @Test
+    void trailingSlashesDoNotHideAChange() {
+        node.call("PUT", "/mode//", "{'mode':'READWRITE'}");
+
+        await().until(() -> !events("type=schema_mode_changed", "text").isEmpty());
+    }
+
+    @Test
+    void theRevocationOfAKeyNamesItsOwner() {
+        String id = node.call("POST", "api-keys", "{'user_name':'exporter'}").path("id").asString();
+
+        node.call("DELETE", "api-keys/" + id, "");
+
+        await().untilAsserted(() ->
+                assertThat(events("type=api_key_changed", "text"))
+                        .contains("API key " + id + " of exporter revoked"));
+    }
+
+    private static List<String> events(String query, String field) {
+        return node.call("GET", "/ui/v1/events?" + query, "")
+                .path("items")
+                .valueStream()
+                .map(event -> event.path(field).asString())
+                .toList();
+    }
+
+    @Test
     void namesThatAUserMayNotDescribeAreLeftOut() {
         node.call("PUT", "users/ann", "{'password':'s3cret'}");
         for (String resource :

@@ -54,7 +54,12 @@ final class AccessSentences {
             case "QUOTA_CHANGED" -> "quota of %s: %s".formatted(name, quota(before, after));
             case "API_KEY_CHANGED" ->
                     after.isEmpty()
-                            ? "API key " + name + " revoked"
+                            ? "API key %s%s revoked"
+                                    .formatted(
+                                            name,
+                                            before.has("user")
+                                                    ? " of " + before.path("user").asString("")
+                                                    : "")
                             : "API key %s created for %s"
                                     .formatted(after.path("key").asString(""), name);
             case "USER_DELETED" -> "user " + name + " deleted";

@@ -22,6 +22,7 @@ public record PlanRequest(boolean isDryRun, @Nullable String planId) {
     public static final String PLAN_ID = "plan_id";
 
     private static final String UNCHANGED = PlanRequest.class.getName() + ".unchanged";
+    private static final String TARGET = PlanRequest.class.getName() + ".target";
     private static final int PLAN_CHANGED = 40901;
 
     /**
@@ -49,6 +50,15 @@ public record PlanRequest(boolean isDryRun, @Nullable String planId) {
     /** For a request that turns out to have no effect, so that it is not audited. */
     public static void markUnchanged(HttpServletRequest request) {
         request.setAttribute(UNCHANGED, true);
+    }
+
+    /** Names the resource for the audit trail, where the path alone does not identify it. */
+    public static void markTarget(HttpServletRequest request, String name) {
+        request.setAttribute(TARGET, name);
+    }
+
+    public static @Nullable String target(HttpServletRequest request) {
+        return (String) request.getAttribute(TARGET);
     }
 
     /** Of a request that has succeeded. */

@@ -111,7 +111,16 @@ public final class AuditedRoutes extends HttpFilter {
                 || uri.startsWith("/consumers/")) {
             return null;
         }
-        PathContainer path = DestructiveRoutes.routePath(uri);
+        // Spring drops what follows a semicolon, but the schema registry keeps it in the name.
+        Audit audit = auditOf(request, DestructiveRoutes.routePath(uri));
+        return audit == null && uri.contains(";")
+                ? auditOf(request, DestructiveRoutes.routePath(uri.replace(";", "%3B")))
+                : audit;
+    }
+
+    private static @Nullable Audit auditOf(
+            HttpServletRequest request, @Nullable PathContainer path) {
+        String uri = request.getRequestURI();
         for (Entry entry : ENTRIES) {
             var match =
                     path == null || !entry.route().method().equals(request.getMethod())
@@ -158,8 +167,14 @@ public final class AuditedRoutes extends HttpFilter {
 
         void record() {
             if (response.getStatus() / 100 == 2 && !PlanRequest.changedNothing(request)) {
-                trail.record(caller, audit);
+                String subject = PlanRequest.target(request);
+                trail.record(caller, subject == null ? audit : ofSubject(subject));
             }
+        }
+
+        private Audit ofSubject(String subject) {
+            String topic = HistoryRights.topicOf("SUBJECT", subject);
+            return new Audit(audit.kind(), "SUBJECT", subject, topic, audit.details());
         }
 
         @Override

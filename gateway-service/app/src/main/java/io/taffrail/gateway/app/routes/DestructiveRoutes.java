@@ -22,10 +22,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.server.PathContainer;
+import org.springframework.web.util.UriUtils;
 import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 
@@ -57,7 +59,7 @@ public final class DestructiveRoutes extends HttpFilter {
             DELETE /v3/clusters/{cluster}/acls resource_type resource_name pattern_type principal host operation permission
             PUT    /v3/clusters/{cluster}/users/{user} create_only
             DELETE /v3/clusters/{cluster}/users/{user} force
-            DELETE /v3/clusters/{cluster}/user-groups/{group}/members/{user}
+            DELETE /v3/clusters/{cluster}/user-groups/{group}/members/{user} force
             DELETE /v3/clusters/{cluster}/api-keys/{id}
             POST   /v3/clusters/{cluster}/quotas:alter
             DELETE /v3/clusters/{cluster}/brokers/{broker}
@@ -102,8 +104,8 @@ public final class DestructiveRoutes extends HttpFilter {
     /** Also matches the spellings that users try, such as {@code dryRun}. */
     private static final Pattern PLAN_PARAMETER = Pattern.compile("(?i)dry[-_]?run|plan[-_]?id");
 
-    /** The registry's routes are also served below a context. */
-    private static final Pattern CONTEXT = Pattern.compile("^/contexts/[^/]+(?=/.)");
+    /** The registry's routes are also served below a context, and it decodes each segment. */
+    private static final Pattern CONTEXT = Pattern.compile("^/([^/]+)/[^/]*(?=/.)");
 
     /** What clients send when they have no body. */
     private static final Set<String> EMPTY_BODIES = Set.of("", "{}", "null", "\"\"");
@@ -218,9 +220,19 @@ public final class DestructiveRoutes extends HttpFilter {
 
     /** The path as routes are written, or null if its percent-encoding is invalid. */
     static @Nullable PathContainer routePath(String uri) {
-        String trimmed = uri.endsWith("/") ? uri.substring(0, uri.length() - 1) : uri;
+        int end = uri.length();
+        while (end > 0 && uri.charAt(end - 1) == '/') {
+            end--;
+        }
+        String trimmed = uri.substring(0, end);
         try {
-            return PathContainer.parsePath(CONTEXT.matcher(trimmed).replaceFirst(""));
+            Matcher context = CONTEXT.matcher(trimmed);
+            boolean isInContext =
+                    context.find()
+                            && UriUtils.decode(context.group(1), StandardCharsets.UTF_8)
+                                    .equals("contexts");
+            return PathContainer.parsePath(
+                    isInContext ? trimmed.substring(context.end()) : trimmed);
         } catch (IllegalArgumentException _) {
             return null;
         }

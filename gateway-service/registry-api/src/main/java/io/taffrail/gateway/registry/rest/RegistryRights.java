@@ -2,6 +2,7 @@ package io.taffrail.gateway.registry.rest;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.schema.TopicSubjects;
@@ -35,12 +36,15 @@ final class RegistryRights {
     }
 
     /**
+     * Also records the subject for the audit trail, with its context and after resolving an alias.
+     *
      * @param subject null for the whole registry
      */
     static void require(HttpCall call, Operation operation, @Nullable String subject) {
         if (subject == null || Subject.parse(subject).name().isEmpty()) {
             call.require(operation, ResourceKind.CLUSTER, ResourceKind.CLUSTER_NAME);
         } else {
+            PlanRequest.markTarget(call.request(), subject);
             call.require(operation, ResourceKind.TOPIC, TopicSubjects.topicOf(subject));
         }
     }
