@@ -1,6 +1,7 @@
 package io.taffrail.cli.access;
 
 import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
@@ -86,12 +88,27 @@ public final class UserGroupCommand {
             @Mixin Cluster on,
             @Mixin Output as,
             @Mixin Planned planned,
+            @Option(
+                            names = "--force",
+                            description =
+                                    "Remove the user even if no administrator with a password remains.")
+                    boolean isForced,
             @Parameters(index = "0", paramLabel = "GROUP", description = "The group name.")
                     String group,
             @Parameters(index = "1", paramLabel = "USER", description = "The user name.")
                     String user)
             throws InterruptedException {
-        on.gateway().send(planned, "DELETE", path(group, user), null);
+        try {
+            on.gateway()
+                    .send(
+                            planned,
+                            "DELETE",
+                            path(group, user) + (isForced ? "?force=true" : ""),
+                            null);
+        } catch (CommandFailure e) {
+            throw new CommandFailure(
+                    String.valueOf(e.getMessage()).replace("force=true", "--force"));
+        }
         boolean dryRun = planned.isDryRun();
         if (as.isJson()) {
             Output.json(

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -372,6 +374,57 @@ class CredentialLifecycleTest {
                                 .statusCode())
                 .isEqualTo(403);
         awaitAccepted(ADMIN);
+    }
+
+    @Test
+    void aWaitingPageReturnsNoRecordThatIsWrittenAfterTheRevocation() throws Exception {
+        Credential member = addReader("waiting");
+        Credential key = key(ADMIN, "{}", Set.of());
+        awaitAccepted(member);
+        awaitAccepted(key);
+        Map<CompletableFuture<HttpResponse<String>>, Integer> expected = new HashMap<>();
+        for (String query :
+                List.of(
+                        "records?from=latest&wait=60",
+                        "records?from=latest&wait=60&order=time",
+                        "partitions/0/records?from=latest&timeout=60000")) {
+            String path = "/topics/orders/" + query;
+            expected.put(sendAsync(key, "GET", path, ""), 401);
+            expected.put(sendAsync(member, "GET", path, ""), 403);
+        }
+        await().during(Duration.ofSeconds(1))
+                .until(() -> expected.keySet().stream().noneMatch(CompletableFuture::isDone));
+
+        must(ADMIN, "DELETE", V3 + "/api-keys/" + idOf(key), "");
+        must(ADMIN, "DELETE", V3 + "/user-groups/readers/members/waiting", "");
+        must(ADMIN, "POST", "/topics/orders/records", "1");
+
+        expected.forEach((page, status) ->
+                assertThat(page.join().statusCode())
+                        .as(page.join().uri().toString())
+                        .isEqualTo(status));
+    }
+
+    @Test
+    void onlyOneOfSeveralConcurrentRequestsCreatesAUser() {
+        var requests =
+                Stream.of("a", "b", "c", "d")
+                        .map(password ->
+                                sendAsync(
+                                        ADMIN,
+                                        "PUT",
+                                        V3 + "/users/contested?create_only=true",
+                                        "{\"password\":\"" + password + "\"}"))
+                        .toList();
+
+        assertThat(requests.stream().map(each -> each.join().statusCode()))
+                .containsExactlyInAnyOrder(204, 409, 409, 409);
+    }
+
+    private static CompletableFuture<HttpResponse<String>> sendAsync(
+            Credential credential, String method, String path, String body) {
+        return HTTP.sendAsync(
+                request(0, credential, method, path, body).build(), BodyHandlers.ofString());
     }
 
     private static Map<String, Callable<Boolean>> connections(Credential credential)

@@ -105,6 +105,21 @@ class AccessCommandsTest {
     }
 
     @Test
+    void aPrincipalIsRejectedWhereANameIsExpected() {
+        for (String request :
+                List.of(
+                        "DELETE users/User:admin?force=true",
+                        "PUT user-groups/staff/members/User:admin",
+                        "PUT user-groups/Group:staff/members/admin")) {
+            String[] words = request.split(" ");
+            var response = node.send(SecuredNode.ADMIN, words[0], words[1], "");
+
+            assertThat(response.statusCode()).as(request).isEqualTo(400);
+            assertThat(response.body()).contains("Omit the prefix");
+        }
+    }
+
+    @Test
     void withoutAGatewayOnlyTheCredentialsAreDeleted() {
         addUser("direct");
         // With SASL_PLAINTEXT, the command looks for a gateway only at the literal loopback names.

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.rest;
 
+import io.taffrail.gateway.access.ReadRight;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
@@ -70,6 +71,13 @@ final class Pages {
         ResumeToken next(ResumeToken end) {
             return from.at(end.nextOffsets());
         }
+
+        /** Access can be revoked while a page waits for records or for a slow client. */
+        ReadRight right(HttpCall call) {
+            List<String> topics =
+                    positions().keySet().stream().map(TopicPartition::topic).distinct().toList();
+            return new ReadRight(call.caller(), topics, null);
+        }
     }
 
     Pages(StatelessReader reader, RequestMemory memory) {
@@ -82,6 +90,7 @@ final class Pages {
                 query.waitMs() > 0 && !query.positions().isEmpty() && query.ends().isEmpty();
         if (!sendNow(call, query, form, mayWait)) {
             reader.of(query.isolation()).awaitAny(query.positions(), query.waitMs());
+            orProblem(query.right(call).objection());
             sendNow(call, query, form, false);
         }
     }
@@ -164,6 +173,7 @@ final class Pages {
         OutputStream out = call.response().getOutputStream();
         out.write(ascii(form.begin()));
         boolean isFirst = true;
+        ReadRight right = query.right(call);
         Rejected failure = null;
         while (held.size() > 0 || (failure == null && !reading.isEnded())) {
             if (held.size() > 0) {
@@ -175,6 +185,9 @@ final class Pages {
                 call.caller().uses(QuotaKey.CONSUMER_BYTE_RATE, held.size());
                 held.writeTo(out);
                 held.cut(0);
+            }
+            if (failure == null && !reading.isEnded()) {
+                failure = right.objection();
             }
             failure = failure == null ? fillOn(reading, form, held) : failure;
         }
@@ -278,7 +291,7 @@ final class Pages {
         return out.ascii("],\"next\":").string(next.toString()).ascii("}\n").toByteArray();
     }
 
-    private static void orProblem(@Nullable Rejected refusal) {
+    static void orProblem(@Nullable Rejected refusal) {
         if (refusal != null) {
             throw new ProblemException(Problem.of(refusal));
         }

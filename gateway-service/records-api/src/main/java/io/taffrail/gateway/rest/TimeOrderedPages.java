@@ -74,6 +74,7 @@ final class TimeOrderedPages {
         boolean mayWait = query.waitMs() > 0 && query.ends().isEmpty();
         if (mayWait && hasNothing(query, selection)) {
             pages.of(query.isolation()).awaitAny(query.positions(), query.waitMs());
+            Pages.orProblem(query.right(call).objection());
             selection = select(query);
         }
         try (HeldBytes held = memory.hold()) {

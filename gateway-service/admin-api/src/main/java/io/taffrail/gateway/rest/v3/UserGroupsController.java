@@ -5,11 +5,16 @@ import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.rest.v3.AccessResources.UserGroup;
 import io.taffrail.gateway.rest.v3.Resources.Listing;
 import io.taffrail.kernel.access.AccessChange;
+import io.taffrail.kernel.access.AccessImage;
+import io.taffrail.kernel.access.Account;
+import io.taffrail.kernel.access.Principal;
 import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -62,22 +67,41 @@ public final class UserGroupsController {
             @PathVariable("group") String group,
             @PathVariable("user") String user) {
         cluster.image(clusterId);
+        AccountChecks.requireNoPrefix(Principal.GROUP, group);
+        AccountChecks.requireNoPrefix(Principal.USER, user);
         return set(group, user, true);
     }
 
+    /** Removes a member. If that leaves no administrator with a password, force is required. */
     @DeleteMapping("/{group}/members/{user}")
     ResponseEntity<Void> remove(
+            HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
             @PathVariable("group") String group,
             @PathVariable("user") String user) {
-        if (!cluster.image(clusterId).access().account(user).groups().contains(group)) {
+        AccessImage access = cluster.image(clusterId).access();
+        if (!access.account(user).groups().contains(group)) {
             throw Cluster.notFound(
                     404, "User " + user + " is not a member of group " + group + ".");
+        }
+        if (!PlanRequest.flag(request, "force") && removesLastAdministrator(access, group, user)) {
+            throw AccountChecks.lastAdministrator(user);
         }
         PlanRequest.ofThread()
                 .confirm(() ->
                         Plan.of("remove_group_member", "group_name", group, "user_name", user));
         return set(group, user, false);
+    }
+
+    private boolean removesLastAdministrator(AccessImage access, String group, String user) {
+        Account account = access.account(user);
+        Set<String> groups = new HashSet<>(account.groups());
+        groups.remove(group);
+        AccessImage after =
+                access.withAccount(
+                        user, new Account(groups, account.deletedMs(), account.signedOut()));
+        return AccountChecks.administrators(access, cluster.caller()).contains(user)
+                && AccountChecks.administrators(after, cluster.caller()).isEmpty();
     }
 
     private ResponseEntity<Void> set(String group, String user, boolean isMember) {

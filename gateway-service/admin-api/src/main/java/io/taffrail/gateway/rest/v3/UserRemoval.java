@@ -1,5 +1,6 @@
 package io.taffrail.gateway.rest.v3;
 
+import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.link.AccessAdmin;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
@@ -8,8 +9,6 @@ import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.AclFilter;
 import io.taffrail.kernel.access.ApiKey;
-import io.taffrail.kernel.access.Caller;
-import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.plan.Plan;
 import java.util.ArrayList;
@@ -31,14 +30,9 @@ record UserRemoval(
         boolean removesAcls,
         boolean isLastAdministrator) {
 
-    static UserRemoval of(AccessImage access, AccessRules rules, String user) {
+    static UserRemoval of(AccessImage access, CallerAccess sender, String user) {
+        AccessRules rules = sender.rules();
         boolean removesAcls = rules.settings().areAclsOn() && !rules.settings().allowsWithoutAcl();
-        List<String> administrators =
-                access.users().stream()
-                        .filter(each ->
-                                rules.of(new Caller(Principal.user(each), ""))
-                                        .allowsOnCluster(Operation.ALTER))
-                        .toList();
         return new UserRemoval(
                 user,
                 !access.credentials(user).isEmpty(),
@@ -54,7 +48,8 @@ record UserRemoval(
                                         && acl.principal().equals(Principal.user(user)))
                         .toList(),
                 removesAcls,
-                rules.settings().areAclsOn() && administrators.equals(List.of(user)));
+                rules.settings().areAclsOn()
+                        && AccountChecks.administrators(access, sender).equals(List.of(user)));
     }
 
     boolean isEmpty() {

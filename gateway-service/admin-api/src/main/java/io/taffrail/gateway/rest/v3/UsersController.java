@@ -10,6 +10,7 @@ import io.taffrail.gateway.rest.v3.Resources.Listing;
 import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.Caller;
+import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.ScramCredential;
 import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
@@ -31,6 +32,9 @@ import org.springframework.web.bind.annotation.RestController;
 public final class UsersController {
 
     private final Cluster cluster;
+
+    /** Of concurrent requests to this gateway that create the same user, only one succeeds. */
+    private final Object creation = new Object();
 
     public UsersController(Cluster cluster) {
         this.cluster = cluster;
@@ -66,8 +70,19 @@ public final class UsersController {
         if (password == null || password.isEmpty()) {
             throw Cluster.invalid("The field password is required and must not be empty.");
         }
+        if (PlanRequest.flag(request, "create_only")) {
+            synchronized (creation) {
+                setPassword(user, password, true);
+            }
+        } else {
+            setPassword(user, password, false);
+        }
+        return ResponseEntity.noContent().build();
+    }
+
+    private void setPassword(String user, String password, boolean mustBeNew) {
         Map<String, ScramCredential> before = cluster.image().access().credentials(user);
-        if (PlanRequest.flag(request, "create_only") && !before.isEmpty()) {
+        if (mustBeNew && !before.isEmpty()) {
             throw new ProblemException(
                     new Problem(
                             409,
@@ -81,7 +96,6 @@ public final class UsersController {
         cluster.carryOut(
                 cluster.accessAdmin().setPassword(user, password),
                 image -> !image.access().credentials(user).equals(before));
-        return ResponseEntity.noContent().build();
     }
 
     /**
@@ -94,8 +108,11 @@ public final class UsersController {
             @PathVariable("cluster") String clusterId,
             @PathVariable("user") String user) {
         AccessImage access = cluster.image(clusterId).access();
-        var removal = UserRemoval.of(access, cluster.caller().rules(), user);
+        var removal = UserRemoval.of(access, cluster.caller(), user);
         boolean isForced = PlanRequest.flag(request, "force");
+        if (removal.isEmpty()) {
+            AccountChecks.requireNoPrefix(Principal.USER, user);
+        }
         if (removal.isEmpty() && !isForced) {
             throw Cluster.notFound(
                     404,
@@ -104,16 +121,7 @@ public final class UsersController {
                             + " has no password, API key, group or ACL. To revoke an external user's tokens anyway, add force=true.");
         }
         if (removal.isLastAdministrator() && !isForced) {
-            throw new ProblemException(
-                    new Problem(
-                            409,
-                            409,
-                            "conflict",
-                            "Last administrator",
-                            "User "
-                                    + user
-                                    + " is the only administrator with a password. Add another one first, or add force=true.",
-                            false));
+            throw AccountChecks.lastAdministrator(user);
         }
         PlanRequest.ofThread().confirm(() -> removal.plan(salts(user)));
         Accounts accounts = cluster.accounts();
