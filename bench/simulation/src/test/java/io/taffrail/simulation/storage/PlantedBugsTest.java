@@ -18,7 +18,7 @@ class PlantedBugsTest {
         "a write that did not fit is left there, segment.Segment, undoWrite",
         "a cut does not lower the recovery point, directory.DirectoryCheckpoints, beforeCut",
         "snapshots of a log that was cut survive, log.LogState, deleteSnapshotsOutside",
-        "a follower does not check what it is sent, log.Appender, judgeReplicated",
+        "a follower does not check what it is sent, log.ReplicatedBatch, judge",
         "deleted records come back, directory.DirectoryCheckpoints, note",
         "producers are not found again, log.ProducerRecovery, replay",
         "an index keeps entries of a log that was cut, segment.IndexFile, truncateTo",
