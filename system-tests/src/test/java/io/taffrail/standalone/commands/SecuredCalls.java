@@ -1,6 +1,7 @@
 package io.taffrail.standalone.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.taffrail.standalone.Program;
@@ -22,6 +23,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -136,7 +138,13 @@ final class SecuredCalls implements AutoCloseable {
                         .header("Authorization", "Basic " + credentials)
                         .header("Content-Type", "application/json")
                         .method(method, BodyPublishers.ofString(body.replace('\'', '"')));
-        return client.sendAsync(request.build(), BodyHandlers.ofString()).join();
+        // A coordinator that is still loading asks for a retry.
+        return await().pollDelay(Duration.ZERO)
+                .pollInSameThread()
+                .atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> client.send(request.build(), BodyHandlers.ofString()),
+                        response -> !response.body().contains("\"error_code\":50003"));
     }
 
     /** As the administrator. The request must succeed. */
