@@ -19,11 +19,13 @@ jobs:
       image: debian:13
       options: --privileged --init
     timeout-minutes: ${{ github.event_name == 'schedule' && 360 || 45 }}
+    env:
+      MAVEN_OPTS: -Dmaven.repo.local=/var/cache/maven
     steps:
       - uses: actions/checkout@v4
       - uses: actions/cache@v4
         with:
-          path: /root/.m2/repository
+          path: /var/cache/maven
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
       - if: github.event_name != 'schedule'
