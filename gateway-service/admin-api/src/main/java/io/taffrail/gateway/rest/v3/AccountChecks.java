@@ -42,7 +42,7 @@ final class AccountChecks {
                         false));
     }
 
-    /** A name in the form that ACLs use would be accepted, and then match nobody. */
+    /** A name in the form that ACLs use would be accepted, and then match no user. */
     static void requireNoPrefix(String type, String name) {
         if (name.startsWith(type + ":")) {
             throw Cluster.invalid(
