@@ -46,6 +46,7 @@
     <ratis.version>3.3.0</ratis.version>
     <pcollections.version>5.0.0</pcollections.version>
     <re2j.version>1.8</re2j.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <avro.version>1.12.2</avro.version>
     <!-- The newest of its parts that can be resolved. -->
     <apicurio-json.version>3.0.7</apicurio-json.version>
@@ -156,6 +157,7 @@
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>${pcollections.version}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
+      <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
       <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId><version>${avro.version}</version></dependency>
       <dependency><groupId>io.apicurio</groupId><artifactId>apicurio-registry-schema-util-json</artifactId><version>${apicurio-json.version}</version></dependency>
       <dependency><groupId>com.github.erosb</groupId><artifactId>everit-json-schema</artifactId><version>1.14.5</version></dependency>

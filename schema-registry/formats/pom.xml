@@ -52,5 +52,6 @@
       </exclusions>
     </dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
+    <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId></dependency>
   </dependencies>
 </project>
