@@ -8,5 +8,5 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>plan</artifactId>
-  <description>Positions, times, the masking of connector secrets and the plans of destructive operations, shared by the command line and the gateway.</description>
+  <description>What the command line shares with the services: the reader of text files, positions, times, the masking of connector secrets and the plans of destructive operations.</description>
 </project>

@@ -5,6 +5,8 @@ import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.schema.ClusterSchemas;
 import io.taffrail.cli.schema.TopicRecords;
+import io.taffrail.text.TextException;
+import io.taffrail.text.TextReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -143,7 +145,7 @@ final class ProduceCommand implements Callable<Integer> {
                     target.check(record, isCompressed, place);
                     sender.send(record);
                 });
-            } catch (CommandFailure | IOException invalid) {
+            } catch (CommandFailure | TextException | IOException invalid) {
                 sender.finish();
                 long appended = sender.acknowledged();
                 throw new CommandFailure(
@@ -246,25 +248,27 @@ final class ProduceCommand implements Callable<Integer> {
         properties.put("acks", acks);
         properties.put("enable.idempotence", acks.equals("all") || acks.equals("-1"));
         properties.put("compression.type", compression);
-        properties.put("linger.ms", 5);
-        properties.put("batch.size", Math.min(128 * 1024, target.batchBytesMax()));
+        properties.putIfAbsent("linger.ms", 5);
+        properties.putIfAbsent("batch.size", Math.min(128 * 1024, target.batchBytesMax()));
         // The producer compares an upper estimate of a record's size with these limits.
         long requestBytes =
                 Math.max(target.batchBytesMax(), ProduceTarget.DEFAULT_BATCH_BYTES_MAX) + 1_024L;
-        properties.put("max.request.size", (int) Math.min(requestBytes, Integer.MAX_VALUE));
-        properties.put("buffer.memory", Math.max(requestBytes, 32 << 20));
-        properties.put("max.block.ms", 15_000);
-        properties.put("delivery.timeout.ms", 60_000);
+        properties.putIfAbsent("max.request.size", (int) Math.min(requestBytes, Integer.MAX_VALUE));
+        properties.putIfAbsent("buffer.memory", Math.max(requestBytes, 32 << 20));
+        properties.putIfAbsent("max.block.ms", 15_000);
+        properties.putIfAbsent("delivery.timeout.ms", 60_000);
         return properties;
     }
 
     private void readLines(Sink sink) throws IOException {
-        var lines = new TextLines(System.in);
+        var lines =
+                new TextLines(
+                        TextReader.strict(System.in, "standard input", StandardCharsets.UTF_8));
         boolean isWatched = System.console() != null && System.console().isTerminal();
         try (ProgressBar progress = isWatched ? progress() : null) {
-            for (byte[] line = lines.next(); line != null; line = lines.next()) {
+            for (String line = lines.next(); line != null; line = lines.next()) {
 
-                read(line, "line " + lines.number(), sink);
+                read(bytes(line), "line " + lines.number(), sink);
                 if (progress != null) {
                     progress.step();
                 }

@@ -3,6 +3,7 @@ package io.taffrail.cli;
 import com.sun.management.OperatingSystemMXBean;
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.InputFile;
 import io.taffrail.cli.command.Seconds;
 import io.taffrail.cli.command.StandardOutput;
 import io.taffrail.cli.schema.ClusterSchemas;
@@ -23,7 +24,6 @@ import io.taffrail.sql.SqlFailure;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -128,10 +128,7 @@ final class SqlCommand implements Callable<Integer> {
                                 .getTotalMemorySize(),
                         heapBytes);
         ProcessMemory.limit(MemoryShare.allBytes(memoryBytes, heapBytes));
-        String asked =
-                statement.equals("-")
-                        ? new String(System.in.readAllBytes(), StandardCharsets.UTF_8)
-                        : statement;
+        String asked = statement.equals("-") ? InputFile.standardInput() : statement;
         try (var _ = new Interruption(this::interrupt)) {
             Path spill = Files.createTempDirectory("taffrail-sql-");
             try {

@@ -17,6 +17,7 @@ import io.taffrail.cli.registry.SchemaCommand;
 import io.taffrail.cli.secure.SecureCommand;
 import io.taffrail.cli.sql.ProcessMemory;
 import io.taffrail.plan.PlanException;
+import io.taffrail.text.TextException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -94,8 +95,9 @@ public final class Taffrail {
                     Taffrail root = all.getCommand();
                     try {
                         SignIn.read(Optional.ofNullable(root.signIn));
-                    } catch (CommandFailure e) {
-                        throw new CommandLine.ExecutionException(all, e.toString(), e);
+                    } catch (TextException e) {
+                        all.getErr().println("taffrail: " + e.getMessage());
+                        return CommandLine.ExitCode.SOFTWARE;
                     }
                     int status = new CommandLine.RunLast().execute(parsed);
                     if (StandardOutput.hasFailed()) {
@@ -145,6 +147,7 @@ public final class Taffrail {
         boolean isExpected =
                 innermost instanceof KafkaException
                         || innermost instanceof CommandFailure
+                        || innermost instanceof TextException
                         || innermost instanceof PlanException;
         return isExpected ? message : name + ": " + message;
     }

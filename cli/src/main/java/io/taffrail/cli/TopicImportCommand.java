@@ -1,13 +1,12 @@
 package io.taffrail.cli;
 
 import io.taffrail.cli.command.Cluster;
-import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
+import io.taffrail.cli.command.InputFile;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,8 +29,6 @@ import tools.jackson.databind.JsonNode;
                         + " from `topic export`. Never deletes a topic.",
         mixinStandardHelpOptions = true)
 final class TopicImportCommand implements Callable<Integer> {
-
-    private static final String STANDARD_INPUT = "-";
 
     @Mixin private Cluster on = new Cluster();
     private final GatewayClient gateway = on.gateway();
@@ -66,18 +63,9 @@ final class TopicImportCommand implements Callable<Integer> {
         return 0;
     }
 
-    private byte[] content() throws IOException {
-        if (file.equals(STANDARD_INPUT)) {
-            return System.in.readAllBytes();
-        }
-        Path path = Path.of(file);
-        if (!Files.isRegularFile(path)) {
-            throw new CommandFailure(
-                    "File "
-                            + file
-                            + " does not exist. Create one with `taffrail topic export > topics.json`.");
-        }
-        return Files.readAllBytes(path);
+    private byte[] content() {
+        return InputFile.read(file, "Create one with `taffrail topic export > topics.json`.")
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     private String summary(JsonNode done) {

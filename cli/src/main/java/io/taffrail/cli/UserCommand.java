@@ -4,6 +4,7 @@ import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.GatewayClient;
+import io.taffrail.cli.command.InputFile;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
 import io.taffrail.cli.command.Planned;
@@ -11,7 +12,6 @@ import io.taffrail.cli.command.SignIn;
 import io.taffrail.plan.Plan;
 import java.io.Console;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -137,9 +137,7 @@ final class UserCommand {
                 throw new CommandFailure("The passwords do not match. Nothing was changed.");
             }
         } else {
-            given =
-                    new String(System.in.readAllBytes(), StandardCharsets.UTF_8)
-                            .replaceFirst("\\R\\z", "");
+            given = InputFile.standardInput().replaceFirst("\\R\\z", "");
         }
         if (given.isEmpty()) {
             throw new CommandFailure(

@@ -3,7 +3,8 @@ package io.taffrail.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.text.TextException;
+import io.taffrail.text.TextReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,15 +46,15 @@ class TextLinesTest {
     void aLineThatIsNoTextIsNamedWithTheRemedy() {
         byte[] latin1 = "plain\ncafé\n".getBytes(StandardCharsets.ISO_8859_1);
         assertThatThrownBy(() -> lines(latin1))
-                .isInstanceOf(CommandFailure.class)
-                .hasMessageStartingWith("Line 2 is not valid UTF-8. ")
+                .isInstanceOf(TextException.class)
+                .hasMessageStartingWith("Line 2 of f is not valid UTF-8. ")
                 .hasMessageContaining("iconv");
     }
 
     @Test
-    void linesThatEndAsOnOldMacsAreRefused() {
-        assertThatThrownBy(() -> lines("a\rb\r".getBytes(StandardCharsets.UTF_8)))
-                .hasMessageContaining("tr '\\r' '\\n'");
+    void carriageReturnsEndTheLinesOfATextWithoutNewlines() throws IOException {
+        assertThat(lines("a\r\rb\r".getBytes(StandardCharsets.UTF_8)))
+                .containsExactly("a", "", "b");
     }
 
     @Test
@@ -81,14 +82,18 @@ class TextLinesTest {
                         return in.read(buffer, offset, length);
                     }
                 };
-        assertThat(new TextLines(typed).next()).containsExactly('a');
+        assertThat(linesOf(typed).next()).isEqualTo("a");
+    }
+
+    private static TextLines linesOf(InputStream in) {
+        return new TextLines(TextReader.strict(in, "f", StandardCharsets.UTF_8));
     }
 
     /** A byte at a time, so that marks and letters come in pieces. */
     private static List<String> lines(byte[] text) throws IOException {
-        var whole = new TextLines(new ByteArrayInputStream(text));
+        var whole = linesOf(new ByteArrayInputStream(text));
         var inPieces =
-                new TextLines(
+                linesOf(
                         new ByteArrayInputStream(text) {
                             @Override
                             public int read(byte[] buffer, int offset, int length) {
@@ -96,8 +101,8 @@ class TextLinesTest {
                             }
                         });
         List<String> lines = new ArrayList<>();
-        for (byte[] line = whole.next(); line != null; line = whole.next()) {
-            lines.add(new String(line, StandardCharsets.UTF_8));
+        for (String line = whole.next(); line != null; line = whole.next()) {
+            lines.add(line);
             assertThat(inPieces.next()).isEqualTo(line);
         }
         assertThat(inPieces.next()).isNull();

@@ -12,6 +12,7 @@ import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Loop;
+import io.taffrail.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,15 +62,9 @@ public final class FirstUsers implements MetadataLog.Listener {
     }
 
     private static List<ControllerCommand> read(Path file) {
-        List<String> lines;
-        try {
-            lines = Files.readAllLines(file);
-        } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "taffrail.controller.first-users-file %s cannot be read (%s): create it with `taffrail secure`"
-                            .formatted(file, e),
-                    e);
-        }
+        String remedy =
+                "Create it with `taffrail secure`, or correct taffrail.controller.first-users-file.";
+        List<String> lines = TextFile.read(file, remedy).lines().toList();
         Map<String, List<CredentialEdit>> edits = new TreeMap<>();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).strip();

@@ -1,7 +1,7 @@
 package io.taffrail.cli.command;
 
-import java.io.IOException;
-import java.io.Reader;
+import io.taffrail.text.PropertiesText;
+import io.taffrail.text.TextFile;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -63,18 +64,11 @@ public final class SignIn {
         present = file.map(path -> new SignIn(load(path), named.isPresent())).orElse(NONE);
     }
 
-    /**
-     * @throws CommandFailure when it cannot be read
-     */
     private static Properties load(Path file) {
+        String remedy =
+                "Specify the client configuration with %s or %s.".formatted(OPTION, VARIABLE);
         var settings = new Properties();
-        try (Reader in = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            settings.load(in);
-        } catch (IOException | IllegalArgumentException e) {
-            throw new CommandFailure(
-                    "Cannot read the client configuration %s (%s). Check %s and %s."
-                            .formatted(file, e, OPTION, VARIABLE));
-        }
+        settings.putAll(PropertiesText.values(file.toString(), TextFile.read(file, remedy)));
         return settings;
     }
 
@@ -90,12 +84,17 @@ public final class SignIn {
     }
 
     public boolean isEncrypted() {
-        return settings.getProperty("security.protocol", "").endsWith("SSL");
+        return protocol().endsWith("SSL");
     }
 
     /** Whether clients sign in at a listener that is not encrypted. */
     public boolean hasPasswordInPlainText() {
-        return settings.getProperty("security.protocol", "").equals("SASL_PLAINTEXT");
+        return protocol().equals("SASL_PLAINTEXT");
+    }
+
+    /** Kafka's clients accept it in any case. */
+    private String protocol() {
+        return settings.getProperty("security.protocol", "").toUpperCase(Locale.ROOT);
     }
 
     /** Adds what the file says of certificates. */

@@ -1,18 +1,14 @@
 package io.taffrail.cli.connector;
 
 import io.taffrail.cli.command.CommandFailure;
-import java.io.IOException;
-import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.taffrail.cli.command.InputFile;
+import io.taffrail.text.PropertiesText;
 import java.util.Map;
-import java.util.Properties;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -26,50 +22,38 @@ import tools.jackson.databind.json.JsonMapper;
 record ConnectorFile(
         @Nullable String name, Map<String, String> config, @Nullable String initialState) {
 
-    private static final String STANDARD_INPUT = "-";
-    private static final String MARK = "\uFEFF";
+    /** Comments may precede JSON, which must not then be taken for properties. */
+    private static final Pattern JSON_START = Pattern.compile("(?:\\s|\\h|(?:#|//).*+)*+[{\\[]");
+
+    private static final JsonMapper JSON =
+            JsonMapper.builder()
+                    .enable(
+                            JsonReadFeature.ALLOW_JAVA_COMMENTS,
+                            JsonReadFeature.ALLOW_YAML_COMMENTS)
+                    .build();
 
     /**
      * @param file its name, or {@code -} for standard input
-     * @throws CommandFailure when there is none, or it has no connector
+     * @throws CommandFailure if it has no connector
      */
-    static ConnectorFile read(String file) throws IOException {
-        byte[] bytes;
-        if (file.equals(STANDARD_INPUT)) {
-            bytes = System.in.readAllBytes();
-        } else if (Files.isRegularFile(Path.of(file))) {
-            bytes = Files.readAllBytes(Path.of(file));
-        } else {
-            throw new CommandFailure(
-                    "File "
-                            + file
-                            + " does not exist. Specify a connector file or - for standard"
-                            + " input, or use -c to configure a connector named "
-                            + file
-                            + ".");
-        }
-        return parse(file, bytes);
+    static ConnectorFile read(String file) {
+        String remedy =
+                "Specify a connector file or - for standard input, or use -c to configure a connector named %s."
+                        .formatted(file);
+        return parse(file, InputFile.read(file, remedy));
     }
 
-    static ConnectorFile parse(String file, byte[] bytes) throws IOException {
-        String text;
-        try {
-            text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        } catch (CharacterCodingException e) {
-            throw new CommandFailure(file + " is not valid UTF-8. Convert it first.");
-        }
-        text = text.startsWith(MARK) ? text.substring(MARK.length()) : text;
+    static ConnectorFile parse(String file, String text) {
         if (text.isBlank()) {
             throw new CommandFailure(file + " is empty. Expected a connector configuration.");
         }
-        boolean isJson = text.stripLeading().startsWith("{") || text.stripLeading().startsWith("[");
-        return isJson ? ofJson(file, text) : ofProperties(file, text);
+        return JSON_START.matcher(text).lookingAt() ? ofJson(file, text) : ofProperties(file, text);
     }
 
     private static ConnectorFile ofJson(String file, String text) {
         JsonNode json;
         try {
-            json = JsonMapper.shared().readTree(text);
+            json = JSON.readTree(text);
         } catch (JacksonException e) {
             int line = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
             throw new CommandFailure(
@@ -106,17 +90,8 @@ record ConnectorFile(
                 settings == json ? null : json.path("initial_state").asString(null));
     }
 
-    private static ConnectorFile ofProperties(String file, String text) throws IOException {
-        var properties = new Properties();
-        try {
-            properties.load(new StringReader(text));
-        } catch (IllegalArgumentException e) {
-            throw new CommandFailure(file + " is not a JSON or properties file: " + e.getMessage());
-        }
-        var config = new TreeMap<String, String>();
-        properties
-                .stringPropertyNames()
-                .forEach(name -> config.put(name, properties.getProperty(name, "").strip()));
+    private static ConnectorFile ofProperties(String file, String text) {
+        var config = new TreeMap<>(PropertiesText.values(file, text));
         return new ConnectorFile(config.get("name"), config, null);
     }
 }

@@ -1,6 +1,7 @@
 package io.taffrail.cli.secure;
 
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,8 +29,9 @@ final class PasswordReset {
         this.firstUsers = firstUsers;
     }
 
-    String firstUser() throws IOException {
-        return Files.readAllLines(firstUsers).stream()
+    String firstUser() {
+        return TextFile.read(firstUsers, "Create it with `taffrail secure`.")
+                .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .map(line -> line.strip().split(" ", 2)[0])
                 .findFirst()

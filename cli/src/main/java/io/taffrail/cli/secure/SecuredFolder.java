@@ -2,6 +2,7 @@ package io.taffrail.cli.secure;
 
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Shell;
+import io.taffrail.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -137,7 +138,7 @@ final class SecuredFolder {
             String login = "username=\"" + user + "\" password=\"";
             Files.writeString(
                     forClients(),
-                    Files.readString(forClients())
+                    TextFile.read(forClients(), "Create it with `taffrail secure`.")
                             .replaceAll("(" + Pattern.quote(login) + ")[^\"]*", "$1" + password));
         }
     }

@@ -3,6 +3,8 @@ package io.taffrail.cli.connector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.text.TextFile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -13,7 +15,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ConnectorFileTest {
 
     private static ConnectorFile read(String text) throws IOException {
-        return ConnectorFile.parse("orders.json", text.getBytes(StandardCharsets.UTF_8));
+        return ConnectorFile.parse(
+                "orders.json",
+                TextFile.read(
+                        new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+                        "f",
+                        _ -> {}));
     }
 
     @ParameterizedTest
@@ -21,6 +28,7 @@ class ConnectorFileTest {
             strings = {
                 "{\"name\":\"a\",\"config\":{\"tasks.max\":2,\"topics\":\"x\"}}",
                 "\uFEFF {\"name\":\"a\",\"tasks.max\":\"2\",\"topics\":\"x\",\"errors.log\":null}",
+                "# orders\r\n// sink\r\n{\"name\":\"a\",\"tasks.max\":2,\"topics\":\"x\"}",
                 "# a comment\nname=a\ntasks.max = 2\r\ntopics=x \n"
             })
     void eachFormThatPeopleKeepIsTheSameConnector(String text) throws IOException {

@@ -1,13 +1,10 @@
 package io.taffrail.cli.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.cli.Captured;
-import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.schema.SchemaType;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -18,20 +15,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SchemaTextTest {
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, true", "UTF-8, false", "UTF-16LE, true", "UTF-16BE, true"})
-    void aFileIsReadAsEditorsSaveIt(String charset, boolean hasMark) {
+    @CsvSource({
+        "UTF-8, true",
+        "UTF-8, false",
+        "UTF-16LE, true",
+        "UTF-16BE, true",
+        "ISO-8859-1, false"
+    })
+    void aFileIsReadAsEditorsSaveIt(String charset, boolean hasMark, @TempDir Path directory)
+            throws Exception {
         String saved =
                 (hasMark ? "\uFEFF" : "") + "syntax = \"proto3\";\r\nmessage Größe {}\r\n \r\n";
-        assertThat(SchemaText.decode("a.proto", saved.getBytes(Charset.forName(charset))))
+        Path file =
+                Files.writeString(directory.resolve("a.proto"), saved, Charset.forName(charset));
+        assertThat(SchemaText.read(file.toString()))
                 .isEqualTo("syntax = \"proto3\";\nmessage Größe {}");
-    }
-
-    @Test
-    void whatIsNoTextIsRefusedWithTheFile() {
-        byte[] latin = "{\"name\":\"Größe\"}".getBytes(StandardCharsets.ISO_8859_1);
-        assertThatThrownBy(() -> SchemaText.decode("a.json", latin))
-                .isInstanceOf(CommandFailure.class)
-                .hasMessageStartingWith("a.json is not valid UTF-8. Convert it");
     }
 
     @Test

@@ -13,11 +13,12 @@ class ArchitectureTest {
         classes()
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("io.taffrail.plan", "java..", "org.jspecify..")
+                .resideInAnyPackage(
+                        "io.taffrail.plan", "io.taffrail.text", "java..", "org.jspecify..")
                 .because("the command line uses them, and shares no other code with the services")
                 .check(
                         new ClassFileImporter()
                                 .withImportOption(new ImportOption.DoNotIncludeTests())
-                                .importPackages("io.taffrail.plan"));
+                                .importPackages("io.taffrail.plan", "io.taffrail.text"));
     }
 }

@@ -4,10 +4,10 @@ import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.config.ListenerConfigs;
 import io.taffrail.kernel.config.ListenerSettings;
-import java.io.IOException;
+import io.taffrail.text.TextException;
+import io.taffrail.text.TextFile;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Collection;
@@ -161,9 +161,13 @@ public final class JwtValidator {
         return (token, nesting) -> {
             try {
                 return new JwksVerificationKeyResolver(
-                                new JsonWebKeySet(Files.readString(file)).getJsonWebKeys())
+                                new JsonWebKeySet(
+                                                TextFile.read(
+                                                        file,
+                                                        "Check sasl.oauthbearer.jwks.endpoint.url."))
+                                        .getJsonWebKeys())
                         .resolveKey(token, nesting);
-            } catch (IOException | JoseException e) {
+            } catch (TextException | JoseException e) {
                 LOG.error("cannot read the token signing keys from {}: {}", file, e.toString());
                 throw new UnresolvableKeyException("the signing keys cannot be read", e);
             }

@@ -1,7 +1,6 @@
 package io.taffrail.service.settings;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import io.taffrail.text.TextFile;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -43,14 +42,8 @@ final class MountedSecrets {
         if (ofPassword == null) {
             return null;
         }
-        Path holder = folder.resolve(file);
-        try {
-            return new Given(ofPassword, Files.readString(holder).strip(), variable);
-        } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "%s: the password in %s cannot be read (%s): mount the file there, or set %s"
-                            .formatted(variable, holder, e, ofPassword),
-                    e);
-        }
+        String remedy =
+                "Mount the password file of %s there, or set %s.".formatted(variable, ofPassword);
+        return new Given(ofPassword, TextFile.read(folder.resolve(file), remedy).strip(), variable);
     }
 }

@@ -33,9 +33,9 @@ class MountedSecretsTest {
     void aPasswordThatIsNotMountedIsNamed() {
         assertThatThrownBy(() -> find("KAFKA_SSL_KEY_CREDENTIALS", "ssl.key.credentials", "creds"))
                 .hasMessageStartingWith(
-                        "KAFKA_SSL_KEY_CREDENTIALS: the password in %s cannot be read",
+                        "File %s does not exist. Mount the password file of KAFKA_SSL_KEY_CREDENTIALS there",
                         folder.resolve("creds"))
-                .hasMessageEndingWith("mount the file there, or set ssl.key.password");
+                .hasMessageEndingWith("or set ssl.key.password.");
     }
 
     private @Nullable Given find(String variable, String name, String file) {

@@ -3,6 +3,8 @@ package io.taffrail.service.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.text.TextFile;
+import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,10 +44,11 @@ class SettingsFileTest {
     }
 
     @Test
-    void aCommentMayBeInAnotherEncodingAndASettingMayNot() {
-        assertThat(parse("# Größe\na=b".getBytes(StandardCharsets.ISO_8859_1))).hasSize(1);
-        assertThatThrownBy(() -> parse("a=b\nc=ß".getBytes(StandardCharsets.ISO_8859_1)))
-                .hasMessage("f, line 2: invalid UTF-8: save the file in that encoding");
+    void latin1AndUtf16AreRead() {
+        assertThat(parse("# Größe\nc=Köln".getBytes(StandardCharsets.ISO_8859_1)))
+                .containsExactly(new Given("c", "Köln", "f", 2));
+        assertThat(parse("c=Köln\r".getBytes(StandardCharsets.UTF_16)))
+                .containsExactly(new Given("c", "Köln", "f", 1));
     }
 
     @ParameterizedTest
@@ -65,14 +68,13 @@ class SettingsFileTest {
     void aFileThatIsNotThereOrNoneIsNamed() throws Exception {
         Path missing = directory.resolve("missing");
         assertThatThrownBy(() -> SettingsFile.read(missing))
-                .hasMessage(
-                        "the settings file %s does not exist: check the path after --config",
-                        missing);
+                .hasMessage("File %s does not exist. Check the path after --config.", missing);
         Path folder = Files.createDirectory(directory.resolve("folder"));
         assertThatThrownBy(() -> SettingsFile.read(folder)).hasMessageContaining("is a directory");
     }
 
     private static List<Given> parse(byte[] bytes) {
-        return SettingsFile.parse("f", bytes);
+        return SettingsFile.parse(
+                "f", TextFile.read(new ByteArrayInputStream(bytes), "f", _ -> {}));
     }
 }

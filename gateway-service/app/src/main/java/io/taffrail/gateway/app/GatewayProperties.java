@@ -19,8 +19,7 @@ import io.taffrail.gateway.ws.SocketLimits;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.protocol.server.FurtherListener;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.taffrail.text.TextFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -199,17 +198,9 @@ public record GatewayProperties(
             if (openIdIssuer == null || openIdClient == null || openIdSecretFile == null) {
                 return null;
             }
-            try {
-                String secret = Files.readString(openIdSecretFile).strip();
-                return new OpenIdClient(openIdIssuer, openIdClient, secret, openIdUserClaim);
-            } catch (IOException e) {
-                throw new IllegalArgumentException(
-                        "taffrail.gateway.sign-in.open-id-secret-file "
-                                + openIdSecretFile
-                                + " cannot be read: "
-                                + e,
-                        e);
-            }
+            String remedy = "Check taffrail.gateway.sign-in.open-id-secret-file.";
+            String secret = TextFile.read(openIdSecretFile, remedy).strip();
+            return new OpenIdClient(openIdIssuer, openIdClient, secret, openIdUserClaim);
         }
     }
 

@@ -1,0 +1,50 @@
+package io.taffrail.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.taffrail.cli.command.SignIn;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ClientConfigurationTest {
+    @TempDir Path directory;
+
+    @AfterEach
+    void reset() {
+        SignIn.read(Optional.empty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void encryptionOnTheFirstLineAppliesAfterAByteOrderMark(String charset) throws Exception {
+        Path file = directory.resolve("client.properties");
+        Files.writeString(file, "\uFEFFsecurity.protocol=ssl \r\n", Charset.forName(charset));
+
+        SignIn.read(Optional.of(file));
+
+        assertThat(SignIn.present().isEncrypted()).isTrue();
+    }
+
+    @Test
+    void aMissingFileIsReportedInOneLine() {
+        String file = directory.resolve("none.properties").toString();
+        var errors = new StringWriter();
+
+        int status =
+                Taffrail.commandLine()
+                        .setErr(new PrintWriter(errors))
+                        .execute("--command-config", file, "topic", "list");
+
+        assertThat(status).isEqualTo(1);
+        assertThat(errors.toString()).hasLineCount(1).contains(file + " does not exist");
+    }
+}
