@@ -2,29 +2,28 @@ package io.taffrail.cli;
 
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.InputFile;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.schema.ClusterSchemas;
 import io.taffrail.cli.schema.TopicRecords;
+import io.taffrail.schema.csv.CsvRecords;
 import io.taffrail.text.TextException;
 import io.taffrail.text.TextReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
-import me.tongfei.progressbar.ProgressBar;
-import me.tongfei.progressbar.ProgressBarBuilder;
-import me.tongfei.progressbar.ProgressBarStyle;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -114,6 +113,16 @@ final class ProduceCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Validate the records without producing them.")
     private boolean dryRun;
 
+    @Option(
+            names = "--encoding",
+            paramLabel = "CHARSET",
+            description =
+                    "The encoding of lines or CSV without a byte-order mark (default: UTF-8).")
+    private @Nullable Charset encoding;
+
+    @ArgGroup(exclusive = false, heading = "CSV:%n")
+    private @Nullable CsvInput csv;
+
     private TopicRecords records = TopicRecords.PLAIN;
 
     @Override
@@ -130,21 +139,17 @@ final class ProduceCommand implements Callable<Integer> {
             }
         }
         boolean isCompressed = !compression.equals("none");
+        Sink check = (record, place) -> target.check(record, isCompressed, place);
         if (dryRun) {
             var count = new AtomicLong();
-            readAll((record, place) -> {
-                target.check(record, isCompressed, place);
-                count.incrementAndGet();
-            });
+            readAll(check, _ -> count.incrementAndGet());
             reportDryRun(count.get());
             return 0;
         }
-        try (var sender = new RecordSender(properties(target))) {
+        try (var sender =
+                new RecordSender(target.configure(cluster.properties(), acks, compression))) {
             try {
-                readAll((record, place) -> {
-                    target.check(record, isCompressed, place);
-                    sender.send(record);
-                });
+                readAll(check, sender::send);
             } catch (CommandFailure | TextException | IOException invalid) {
                 sender.finish();
                 long appended = sender.acknowledged();
@@ -176,6 +181,14 @@ final class ProduceCommand implements Callable<Integer> {
             throw new CommandFailure(
                     "--records cannot be combined with -k, -K, -H or --tombstone.");
         }
+        if (csv != null
+                && (isRecords
+                        || isTombstone
+                        || keySeparator != null
+                        || key != null && csv.hasKeyColumn())) {
+            throw new CommandFailure(
+                    "--csv cannot be combined with --records, --tombstone or -K, nor --key-column with -k.");
+        }
         if (key != null && keySeparator != null) {
             throw new CommandFailure("-k and -K are mutually exclusive.");
         }
@@ -203,7 +216,18 @@ final class ProduceCommand implements Callable<Integer> {
         }
     }
 
-    private void readAll(Sink sink) throws IOException {
+    private void readAll(Sink check, Consumer<ProducerRecord<byte[], byte[]>> send)
+            throws IOException {
+        Sink sink =
+                (record, place) -> {
+                    check.accept(record, place);
+                    send.accept(record);
+                };
+        if (csv != null) {
+            csv.read(
+                    values, encoding, records, row -> accept(row, check), row -> accept(row, sink));
+            return;
+        }
         if (isTombstone && key != null) {
             accept(utf8(key), null, "the argument", sink);
             return;
@@ -223,66 +247,25 @@ final class ProduceCommand implements Callable<Integer> {
     }
 
     private static byte[] contents(String file) throws IOException {
-        if (file.equals("-")) {
-            return System.in.readAllBytes();
+        String remedy = "To send the text @%1$s, use @@%1$s.".formatted(file);
+        try (InputStream in = InputFile.open(file, remedy)) {
+            return in.readAllBytes();
         }
-        if (Files.isDirectory(Path.of(file))) {
-            throw new CommandFailure(file + " is a directory. Specify a file.");
-        }
-        try {
-            return Files.readAllBytes(Path.of(file));
-        } catch (NoSuchFileException e) {
-            throw new CommandFailure(
-                    "File "
-                            + file
-                            + " does not exist. To send the text @"
-                            + file
-                            + ", use @@"
-                            + file
-                            + ".");
-        }
-    }
-
-    private Properties properties(ProduceTarget target) {
-        Properties properties = cluster.properties();
-        properties.put("acks", acks);
-        properties.put("enable.idempotence", acks.equals("all") || acks.equals("-1"));
-        properties.put("compression.type", compression);
-        properties.putIfAbsent("linger.ms", 5);
-        properties.putIfAbsent("batch.size", Math.min(128 * 1024, target.batchBytesMax()));
-        // The producer compares an upper estimate of a record's size with these limits.
-        long requestBytes =
-                Math.max(target.batchBytesMax(), ProduceTarget.DEFAULT_BATCH_BYTES_MAX) + 1_024L;
-        properties.putIfAbsent("max.request.size", (int) Math.min(requestBytes, Integer.MAX_VALUE));
-        properties.putIfAbsent("buffer.memory", Math.max(requestBytes, 32 << 20));
-        properties.putIfAbsent("max.block.ms", 15_000);
-        properties.putIfAbsent("delivery.timeout.ms", 60_000);
-        return properties;
     }
 
     private void readLines(Sink sink) throws IOException {
-        var lines =
-                new TextLines(
-                        TextReader.strict(System.in, "standard input", StandardCharsets.UTF_8));
-        boolean isWatched = System.console() != null && System.console().isTerminal();
-        try (ProgressBar progress = isWatched ? progress() : null) {
-            for (String line = lines.next(); line != null; line = lines.next()) {
-
-                read(bytes(line), "line " + lines.number(), sink);
-                if (progress != null) {
-                    progress.step();
-                }
-            }
-        }
+        Charset charset = encoding == null ? StandardCharsets.UTF_8 : encoding;
+        new LineInput(this::canBeRecord, (line, place) -> read(bytes(line), place, sink))
+                .read(TextReader.strict(System.in, "standard input", charset));
     }
 
-    private static ProgressBar progress() {
-        return new ProgressBarBuilder()
-                .setTaskName("produce")
-                .setInitialMax(-1)
-                .setStyle(ProgressBarStyle.ASCII)
-                .showSpeed()
-                .build();
+    private boolean canBeRecord(String blankLine) {
+        if (isRecords || isTombstone) {
+            return false;
+        }
+        return keySeparator == null
+                ? records.acceptsValue(bytes(blankLine))
+                : blankLine.contains(keySeparator);
     }
 
     /** Where records go, each as it is read. */
@@ -335,6 +318,10 @@ final class ProduceCommand implements Callable<Integer> {
                             + " is not a valid record: "
                             + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         }
+    }
+
+    private void accept(CsvRecords.Converted row, Sink sink) {
+        accept(row.key() == null ? utf8(key) : row.key(), row.value(), "line " + row.line(), sink);
     }
 
     /** Passes a record on as it is to be stored. */

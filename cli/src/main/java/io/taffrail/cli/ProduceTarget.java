@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
@@ -77,6 +78,22 @@ record ProduceTarget(String topic, int partitionCount, int batchBytesMax, boolea
         return setting == null ? DEFAULT_BATCH_BYTES_MAX : Integer.parseInt(setting.strip());
     }
 
+    /** Adds a producer's settings. Sizes and timeouts of the client configuration are kept. */
+    Properties configure(Properties properties, String acks, String compression) {
+        properties.put("acks", acks);
+        properties.put("enable.idempotence", acks.equals("all") || acks.equals("-1"));
+        properties.put("compression.type", compression);
+        properties.putIfAbsent("linger.ms", 5);
+        properties.putIfAbsent("batch.size", Math.min(128 * 1024, batchBytesMax));
+        // The producer compares an upper estimate of a record's size with these limits.
+        long requestBytes = Math.max(batchBytesMax, DEFAULT_BATCH_BYTES_MAX) + 1_024L;
+        properties.putIfAbsent("max.request.size", (int) Math.min(requestBytes, Integer.MAX_VALUE));
+        properties.putIfAbsent("buffer.memory", Math.max(requestBytes, 32 << 20));
+        properties.putIfAbsent("max.block.ms", 15_000);
+        properties.putIfAbsent("delivery.timeout.ms", 60_000);
+        return properties;
+    }
+
     /**
      * @param isCompressed whether only the broker can tell that a record exceeds a small limit
      * @param place in the input, for the message
@@ -87,7 +104,7 @@ record ProduceTarget(String topic, int partitionCount, int batchBytesMax, boolea
         }
         if (isCompacted && record.key() == null) {
             throw new CommandFailure(
-                    "%s has no key, which the compacted topic %s requires. Use -k or -K."
+                    "%s has no key, which the compacted topic %s requires. Use -k or -K, or --key-column with --csv."
                             .formatted(place, topic));
         }
         long sizeBytes = batchBytes(record);

@@ -45,6 +45,16 @@ public record TopicRecords(Optional<Numbered> keys, Optional<Numbered> values) {
         return encoded(value, values, place + ": the value");
     }
 
+    /** Whether the value matches the schema, if there is one. */
+    public boolean acceptsValue(byte[] value) {
+        try {
+            value(value, "");
+            return true;
+        } catch (CommandFailure violation) {
+            return false;
+        }
+    }
+
     private static byte @Nullable [] encoded(
             byte @Nullable [] data, Optional<Numbered> schema, String what) {
         if (data == null

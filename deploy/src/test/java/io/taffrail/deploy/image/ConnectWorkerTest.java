@@ -3,6 +3,8 @@ package io.taffrail.deploy.image;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -61,6 +63,18 @@ class ConnectWorkerTest {
         environment.clear();
         assertThat(settings(file.toString())).containsEntry("group.id", "mine");
         assertThat(settings()).containsEntry("group.id", "connect");
+    }
+
+    @Test
+    void theFirstSettingAppliesAfterAByteOrderMark() throws Exception {
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+            String text = "\uFEFFsecurity.protocol=SSL\r\ntasks.max=\\\r\n  7\r\n";
+            Path file = Files.writeString(home.resolve("worker.properties"), text, charset);
+
+            assertThat(settings(file.toString()))
+                    .containsEntry("producer.security.protocol", "SSL")
+                    .containsEntry("tasks.max", "7");
+        }
     }
 
     @Test

@@ -35,6 +35,7 @@ public enum Manual {
     COMMANDS(
             "guides/topics.md",
             "guides/command-line.md",
+            "guides/csv.md",
             "guides/sql.md",
             "guides/operations.md",
             "guides/manage-schemas.md",

@@ -62,6 +62,45 @@ class ProduceEndpointTest {
     }
 
     @Test
+    void csvIsOneRecordUnlessTheRequestOptsIn() throws Exception {
+        gateway.cluster().addTopic("sheet", 1);
+        byte[] csv = "Cities\r\n\r\nid;city\r\n007;Köln\r\n".getBytes(StandardCharsets.ISO_8859_1);
+
+        var whole = http.post("/topics/sheet/records", csv, "Content-Type", "text/csv");
+        var rows =
+                http.post(
+                        "/topics/sheet/records?mode=csv&key_column=id",
+                        csv,
+                        "Content-Type",
+                        "text/csv");
+
+        assertThat(whole.statusCode()).isEqualTo(201);
+        assertThat(rows.body())
+                .contains("\"ok\":1", "Windows-1252", "Line 3 is read as the header");
+        assertThat(http.records("sheet"))
+                .contains("\"key\":\"007\",\"value\":{\"id\":\"007\",\"city\":\"Köln\"}");
+    }
+
+    @Test
+    void csvIsWrittenOnlyIfEveryRowMatchesTheSchema() throws Exception {
+        gateway.cluster().addTopic("typed-sheet", 1);
+        gateway.addSchema(
+                "typed-sheet-value",
+                "{\"type\":\"record\",\"name\":\"R\",\"fields\":[{\"name\":\"zip\",\"type\":\"string\"},{\"name\":\"eur\",\"type\":\"double\"}]}");
+        String path = "/topics/typed-sheet/records?mode=csv";
+        String csv = "zip;eur\n" + "01067;12,5\n".repeat(9_000);
+
+        var invalid = http.post(path, csv + "01069;free\n");
+        assertThat(invalid.statusCode()).isEqualTo(422);
+        assertThat(invalid.body()).contains("On line 9002, the value 'free' in the column 'eur'");
+        assertThat(http.records("typed-sheet")).contains("\"records\":[]");
+
+        assertThat(http.post(path, csv.getBytes(StandardCharsets.UTF_16)).body())
+                .endsWith("\"ok\":9000,\"failed\":0}\n");
+        assertThat(http.records("typed-sheet")).contains("{\"zip\":\"01067\",\"eur\":12.5}");
+    }
+
+    @Test
     void keyPartitionTimeAndHeadersStandInHttpHeaders() throws Exception {
         gateway.cluster().addTopic("dressed", 3);
         var answer =

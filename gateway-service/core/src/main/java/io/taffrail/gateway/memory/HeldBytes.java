@@ -6,6 +6,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.memory.ChunkPool.Chunk;
 import io.taffrail.kernel.fault.Rejected;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -117,6 +118,26 @@ public final class HeldBytes implements AutoCloseable {
         byte[] all = new byte[Math.toIntExact(size)];
         copy(0, all, 0, all.length);
         return all;
+    }
+
+    /** Reads the bytes from the start, without copying them all to the heap. */
+    public InputStream stream() {
+        return new InputStream() {
+            private long position;
+
+            @Override
+            public int read() {
+                return position < size ? at(position++) & 0xff : -1;
+            }
+
+            @Override
+            public int read(byte[] to, int from, int length) {
+                int count = (int) Math.min(length, size - position);
+                copy(position, to, from, count);
+                position += count;
+                return count == 0 && length > 0 ? -1 : count;
+            }
+        };
     }
 
     public void writeTo(OutputStream out) throws IOException {

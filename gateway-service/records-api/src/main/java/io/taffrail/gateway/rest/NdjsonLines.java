@@ -47,7 +47,8 @@ final class NdjsonLines {
             case "record" -> new NdjsonLines(true, isSequence, request);
             default ->
                     throw new ProblemException(
-                            Problem.badRequest("unknown mode=" + mode + ": use value or record"));
+                            Problem.badRequest(
+                                    "unknown mode=" + mode + ": use value, record or csv"));
         };
     }
 

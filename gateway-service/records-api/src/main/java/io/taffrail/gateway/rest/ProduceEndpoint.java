@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code POST /topics/{t}/records}: any body is one record, as its bytes; NDJSON is a batch, and
- * NDJSON of unknown length a stream. A CloudEvent is stored as Kafka's clients of it expect. {@code
- * DELETE} writes a tombstone.
+ * NDJSON of unknown length a stream. With {@code mode=csv} each row is a record. A CloudEvent is
+ * stored as Kafka's clients of it expect. {@code DELETE} writes a tombstone.
  */
 final class ProduceEndpoint {
 
@@ -80,7 +80,9 @@ final class ProduceEndpoint {
     void post(HttpCall call, String topicName) throws IOException, InterruptedException {
         TopicImage topic = topic(call, topicName);
         RequestKey key = key(call);
-        if (EventRequest.isBatch(call)) {
+        if (CsvRows.isRequested(call)) {
+            csv(call, topic, key);
+        } else if (EventRequest.isBatch(call)) {
             events(call, topic, key);
         } else if (EventRequest.isEvent(call)) {
             try (Body body =
@@ -280,7 +282,22 @@ final class ProduceEndpoint {
                             key,
                             () -> new HeldLines(text, NdjsonLines.of(call), nowMs));
         }
-        answerBatch(call, outcomes, acks);
+        BatchResponse.send(call, outcomes, acks, isAsync(call), Set.of());
+    }
+
+    private void csv(HttpCall call, TopicImage topic, @Nullable RequestKey key)
+            throws IOException, InterruptedException {
+        Acks acks = ProduceRequest.acks(call);
+        var rows = new CsvRows(call, schemas, topic.name(), topics.recordBytesMax(topic.name()));
+        long nowMs = clock.nowMs();
+        Outcomes outcomes;
+        try (HeldBytes text = bodies.holdText(call.request())) {
+            if (key != null) {
+                key.take(text);
+            }
+            outcomes = batch(call, topic, acks, key, () -> rows.records(text, nowMs));
+        }
+        BatchResponse.send(call, outcomes, acks, isAsync(call), rows.warnings());
     }
 
     private void events(HttpCall call, TopicImage topic, @Nullable RequestKey key)
@@ -300,7 +317,7 @@ final class ProduceEndpoint {
                                     EventRequest.batch(
                                             call, body.bytes(), nowMs, isDataAlone(topic)));
         }
-        answerBatch(call, outcomes, acks);
+        BatchResponse.send(call, outcomes, acks, isAsync(call), Set.of());
     }
 
     private Outcomes batch(
@@ -322,53 +339,6 @@ final class ProduceEndpoint {
                 () -> topic,
                 acks,
                 !isAsync(call));
-    }
-
-    private static void answerBatch(HttpCall call, Outcomes outcomes, Acks acks)
-            throws IOException {
-        try (outcomes) {
-            int okStatus = acks == Acks.NONE ? 202 : 200;
-            if (isAsync(call) && outcomes.refusedCount() == 0) {
-                call.empty(call.flag("async") ? 204 : 202);
-            } else if (outcomes.refusedCount() == 0
-                    && "minimal".equals(call.preference("return"))) {
-                call.empty(okStatus == 200 ? 204 : okStatus);
-            } else {
-                answerEach(call, outcomes, okStatus);
-            }
-        }
-    }
-
-    private static void answerEach(HttpCall call, Outcomes outcomes, int okStatus)
-            throws IOException {
-        int failed = outcomes.refusedCount();
-        int status = failed == 0 ? okStatus : 207;
-        Rejected lastRefusal = outcomes.lastRefusal();
-        if (lastRefusal != null && failed == outcomes.count()) {
-            Problem problem = Problem.of(lastRefusal);
-            status = problem.status();
-            if (problem.retryable()) {
-                call.response().setHeader("Retry-After", Long.toString(problem.retryAfterS()));
-            }
-        }
-        var answer = new JsonAnswer(call, status, "application/json");
-        JsonBytes out = answer.part();
-        var time = new IsoTime();
-        out.ascii("{\"results\":[");
-        outcomes.forEach((index, partition, offset, timestampMs, refusal) -> {
-            out.ascii(index == 0 ? "{" : ",{");
-            if (refusal != null) {
-                out.ascii("\"error\":");
-                Problem.of(refusal).appendError(out);
-            } else {
-                place(out, partition, offset, timestampMs, time);
-            }
-            out.raw((byte) '}');
-            answer.sendIfFull();
-        });
-        out.ascii("],\"ok\":").number(outcomes.count() - failed);
-        out.ascii(",\"failed\":").number(failed).ascii("}\n");
-        answer.end();
     }
 
     /** {@code "partition":..,"offset":..,"timestamp":".."}; no offset when it was not learned. */

@@ -25,6 +25,12 @@ record RequestedEncoding(RecordForm form) {
     }
 
     private static @Nullable DataEncoder encoder(HttpCall call, String name, KnownSchemas schemas) {
+        KnownSchema schema = schema(call, name, schemas);
+        return schema == null ? null : new DataEncoder(schemas, schema);
+    }
+
+    /** The schema that a parameter names, or null without the parameter. */
+    static @Nullable KnownSchema schema(HttpCall call, String name, KnownSchemas schemas) {
         String id = call.query(name);
         if (id == null) {
             return null;
@@ -35,7 +41,7 @@ record RequestedEncoding(RecordForm form) {
                     Problem.unprocessable(
                             "%s=%s is not the id of a registered schema".formatted(name, id)));
         }
-        return new DataEncoder(schemas, schema);
+        return schema;
     }
 
     boolean areAbsent() {

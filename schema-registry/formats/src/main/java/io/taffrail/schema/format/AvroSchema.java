@@ -81,6 +81,10 @@ final class AvroSchema implements ParsedSchema {
                 : message;
     }
 
+    Schema root() {
+        return schema;
+    }
+
     @Override
     public SchemaType type() {
         return SchemaType.AVRO;

@@ -44,6 +44,10 @@ final class JsonSchema implements ParsedSchema {
                 + (faults.size() > FAULTS_SHOWN_MAX ? "; …" : "");
     }
 
+    JsonFieldTypes root() {
+        return new JsonFieldTypes(tree, tree, new JsonReferences(source.references()));
+    }
+
     @Override
     public SchemaType type() {
         return SchemaType.JSON;

@@ -41,6 +41,10 @@ final class ProtoSchema implements ParsedSchema {
         return new ProtoSchema(source, file, linker.link(NAME, file));
     }
 
+    FileDescriptor root() {
+        return linked;
+    }
+
     @Override
     public SchemaType type() {
         return SchemaType.PROTOBUF;

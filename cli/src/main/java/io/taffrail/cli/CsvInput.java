@@ -1,0 +1,169 @@
+package io.taffrail.cli;
+
+import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.InputFile;
+import io.taffrail.cli.schema.ClusterSchemas.Numbered;
+import io.taffrail.cli.schema.TopicRecords;
+import io.taffrail.schema.csv.CsvException;
+import io.taffrail.schema.csv.CsvOptions;
+import io.taffrail.schema.csv.CsvRecords;
+import io.taffrail.text.TextFile;
+import io.taffrail.text.TextReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.Reader;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The CSV mode of {@code produce}: its options, and the reading of its file. */
+final class CsvInput {
+    /** A row may be larger than its record, which an encoding or compression shortens. */
+    private static final int ROW_CHARS_MAX = 8 << 20;
+
+    @Option(
+            names = "--csv",
+            required = true,
+            description =
+                    "Read CSV from @FILE or standard input, and send each row as a JSON object. Types come from the topic's schema.")
+    private boolean isCsv;
+
+    @Option(
+            names = "--key-column",
+            paramLabel = "NAME",
+            description = "The column that holds the key.")
+    private @Nullable String keyColumn;
+
+    @Option(
+            names = "--separator",
+            paramLabel = "CHARACTER",
+            description = "comma, semicolon, tab, pipe or one character (default: detected).")
+    private @Nullable String separator;
+
+    @Option(
+            names = "--header-line",
+            paramLabel = "N",
+            description = "The line with the column names (default: detected).")
+    private @Nullable String headerLine;
+
+    @Option(
+            names = "--decimal",
+            paramLabel = "point|comma",
+            description = "The decimal mark (default: detected).")
+    private @Nullable String decimal;
+
+    @Option(
+            names = "--date-order",
+            paramLabel = "dmy|mdy",
+            description = "The order of a date such as 01/02/2026.")
+    private @Nullable String dateOrder;
+
+    @Option(
+            names = "--time-zone",
+            paramLabel = "ZONE",
+            description = "The time zone of timestamps without an offset.")
+    private @Nullable String timeZone;
+
+    @Option(
+            names = "--pad-rows",
+            description = "Treat cells that are missing at the end of a row as empty.")
+    private boolean padsRows;
+
+    boolean hasKeyColumn() {
+        return keyColumn != null;
+    }
+
+    /**
+     * Passes every row to {@code check}, and then every row to {@code send}. Otherwise an ambiguity
+     * near the end would leave a partial import, which the corrected command would duplicate.
+     *
+     * @param arguments one file as {@code @FILE}, or none for standard input
+     * @param encoding null to detect it
+     */
+    void read(
+            List<String> arguments,
+            @Nullable Charset encoding,
+            TopicRecords schemas,
+            Consumer<CsvRecords.Converted> check,
+            Consumer<CsvRecords.Converted> send)
+            throws IOException {
+        String file = file(arguments);
+        var target =
+                new CsvRecords.Target(
+                        schemas.keys().map(Numbered::schema).orElse(null),
+                        schemas.values().map(Numbered::schema).orElse(null),
+                        ROW_CHARS_MAX);
+        // A pipe can be read only once, and a file could change between the passes.
+        try (InputStream in = InputFile.open(file, "Specify a CSV file as @FILE.");
+                FileChannel copy =
+                        FileChannel.open(
+                                Files.createTempFile("taffrail-csv-", null),
+                                StandardOpenOption.READ,
+                                StandardOpenOption.WRITE,
+                                StandardOpenOption.DELETE_ON_CLOSE)) {
+            CsvOptions options =
+                    CsvOptions.parse(this::option, name -> "--" + name.replace('_', '-'));
+            OutputStream out = Channels.newOutputStream(copy);
+            in.transferTo(out);
+            forEach(
+                    new CsvRecords(
+                            text(copy, file, encoding, TextFile::warn),
+                            options,
+                            target,
+                            TextFile::warn),
+                    check);
+            forEach(
+                    new CsvRecords(text(copy, file, encoding, _ -> {}), options, target, _ -> {}),
+                    send);
+        } catch (CsvException e) {
+            throw new CommandFailure(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static String file(List<String> arguments) {
+        if (arguments.isEmpty()) {
+            return InputFile.STANDARD_INPUT;
+        }
+        if (arguments.size() > 1 || !arguments.getFirst().matches("@.+")) {
+            throw new CommandFailure(
+                    "--csv reads one file, but the arguments are %s. Specify it as @FILE, or pass it on standard input."
+                            .formatted(arguments));
+        }
+        return arguments.getFirst().substring(1);
+    }
+
+    private static Reader text(
+            FileChannel copy, String file, @Nullable Charset encoding, Consumer<String> warnings)
+            throws IOException {
+        InputStream bytes = Channels.newInputStream(copy.position(0));
+        return encoding == null
+                ? TextReader.detecting(bytes, InputFile.name(file), warnings)
+                : TextReader.strict(bytes, InputFile.name(file), encoding);
+    }
+
+    private static void forEach(CsvRecords rows, Consumer<CsvRecords.Converted> action) {
+        for (CsvRecords.Converted row = rows.next(); row != null; row = rows.next()) {
+            action.accept(row);
+        }
+    }
+
+    private @Nullable String option(String name) {
+        return switch (name) {
+            case "key_column" -> keyColumn;
+            case "separator" -> separator;
+            case "header_line" -> headerLine;
+            case "decimal" -> decimal;
+            case "date_order" -> dateOrder;
+            case "time_zone" -> timeZone;
+            case "pad_rows" -> Boolean.toString(padsRows);
+            default -> throw new IllegalArgumentException("Unknown CSV option " + name + ".");
+        };
+    }
+}

@@ -1,0 +1,171 @@
+package io.taffrail.schema.csv;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.taffrail.schema.format.FieldType;
+import io.taffrail.schema.format.Misfit;
+import io.taffrail.schema.format.ParsedSchema;
+import java.io.IOException;
+import java.io.PushbackReader;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a CSV text as one JSON object per row, in constant memory. Types come from the schemas;
+ * without one, every cell is text. Each method throws {@link CsvException} for invalid input.
+ */
+public final class CsvRecords {
+    /** The separator, the header and the decimal mark are detected from this much of the text. */
+    public static final int SAMPLE_CHARS = 64 * 1024;
+
+    private static final Pattern JSON_START = Pattern.compile("[\\s\\[]*+\\{\\s*+\"");
+
+    private final Target target;
+    private final Consumer<String> warnings;
+    private final Rows rows;
+    private final Columns columns;
+    private boolean hasRepeatedHeader;
+
+    /**
+     * The topic that receives the records.
+     *
+     * @param keys null if keys have no schema
+     * @param values null if values have no schema
+     * @param rowCharsMax limits the memory that an unclosed quote can take
+     */
+    public record Target(
+            @Nullable ParsedSchema keys, @Nullable ParsedSchema values, int rowCharsMax) {}
+
+    /**
+     * One row, which matches the schemas.
+     *
+     * @param key JSON if keys have a schema, otherwise the cell; null without a key column
+     */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    public record Converted(long line, byte @Nullable [] key, byte[] value) {}
+
+    /**
+     * Reads up to the header.
+     *
+     * @param warnings receives a sentence for each kind of row that is skipped
+     */
+    public CsvRecords(Reader text, CsvOptions options, Target target, Consumer<String> warnings) {
+        this.target = target;
+        this.warnings = warnings;
+        FieldType valueType =
+                target.values() == null ? FieldType.UNKNOWN : FieldType.of(target.values());
+        if (!valueType.isOpen() && !valueType.kinds().contains(FieldType.Kind.OBJECT)) {
+            throw new CsvException(
+                    "The schema does not describe an object with fields, so it cannot hold CSV rows. Use a record schema.",
+                    true);
+        }
+        Set<String> known = new HashSet<>();
+        valueType.fields().get().keySet().forEach(name -> known.add(Field.normalize(name)));
+        if (options.keyColumn() != null) {
+            known.add(Field.normalize(options.keyColumn()));
+        }
+        var source = new PushbackReader(text, SAMPLE_CHARS);
+        String sample = peek(source);
+        if (JSON_START.matcher(sample).lookingAt()) {
+            throw new CsvException(
+                    "The text looks like JSON, not like CSV. Send it without the CSV mode.");
+        }
+        Layout layout =
+                Layout.detect(sample, options, cell -> known.contains(Field.normalize(cell)));
+        this.rows = new Rows(source, layout.separator(), target.rowCharsMax());
+        Row header = readHeader(layout, options);
+        requireNames(header, options, known);
+        FieldType keyType = target.keys() == null ? null : FieldType.of(target.keys());
+        this.columns = new Columns(header, layout, options, keyType, valueType);
+        if (options.headerLine() == null && !layout.titles().isEmpty()) {
+            warnings.accept(
+                    "Line %d is read as the header, and the text above it is skipped. Set %s to choose another line."
+                            .formatted(header.line(), options.name("header_line")));
+        }
+    }
+
+    private static String peek(PushbackReader source) {
+        char[] start = new char[SAMPLE_CHARS];
+        int length = 0;
+        try {
+            for (int count = 0; count >= 0 && length < start.length; length += Math.max(0, count)) {
+                count = source.read(start, length, start.length - length);
+            }
+            source.unread(start, 0, length);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        String sample = new String(start, 0, length);
+        int wholeLines = Math.max(sample.lastIndexOf('\n'), sample.lastIndexOf('\r')) + 1;
+        return length < start.length || wholeLines == 0 ? sample : sample.substring(0, wholeLines);
+    }
+
+    private Row readHeader(Layout layout, CsvOptions options) {
+        Integer given = options.headerLine();
+        long line = layout.header() != null ? layout.header().line() : given == null ? 1 : given;
+        Row header = rows.next();
+        while (header != null && header.line() < line) {
+            header = rows.next();
+        }
+        if (header == null) {
+            throw new CsvException(
+                    "The CSV text has no header. Start it with a row of column names.");
+        }
+        return header;
+    }
+
+    /** Without this check, a file without a header would lose its first row. */
+    private static void requireNames(Row header, CsvOptions options, Set<String> known) {
+        boolean isConfirmed =
+                options.headerLine() != null
+                        || header.cells().stream().map(Field::normalize).anyMatch(known::contains);
+        if (!isConfirmed && header.hasNumber()) {
+            throw new CsvException(
+                    ("Line %d contains a number or a date, so it may be data and not a header. Add a"
+                                    + " row of column names, or set %s to the header's line.")
+                            .formatted(header.line(), options.name("header_line")));
+        }
+    }
+
+    /** The next record, or null after the last row. */
+    public @Nullable Converted next() {
+        Row row = rows.next();
+        for (; row != null && columns.isHeader(row); row = rows.next()) {
+            if (!hasRepeatedHeader) {
+                hasRepeatedHeader = true;
+                warnings.accept(
+                        "Line %d repeats the header. Such rows are skipped.".formatted(row.line()));
+            }
+        }
+        if (row == null) {
+            return null;
+        }
+        columns.requireShape(row);
+        String key = columns.key(row);
+        return new Converted(
+                row.line(),
+                key == null ? null : validated(key, target.keys(), "key", row),
+                validated(columns.value(row), target.values(), "row", row));
+    }
+
+    private static byte[] validated(
+            String text, @Nullable ParsedSchema schema, String what, Row row) {
+        byte[] bytes = text.getBytes(UTF_8);
+        try {
+            if (schema != null) {
+                schema.codec().encode(bytes, 0, bytes.length, 0);
+            }
+            return bytes;
+        } catch (Misfit e) {
+            throw new CsvException(
+                    "The %s on line %d does not match the schema: %s."
+                            .formatted(what, row.line(), e.getMessage()),
+                    true);
+        }
+    }
+}

@@ -1,0 +1,248 @@
+package io.taffrail.schema.csv;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.taffrail.schema.SchemaType;
+import io.taffrail.schema.format.InvalidSchema;
+import io.taffrail.schema.format.ParsedSchema;
+import io.taffrail.schema.format.SchemaParser;
+import io.taffrail.schema.format.SchemaSource;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CsvRecordsTest {
+    private static final Map<String, String> AVRO_TYPES =
+            Map.of(
+                    "decimal", "{'type':'bytes','logicalType':'decimal','precision':30,'scale':3}",
+                    "date", "{'type':'int','logicalType':'date'}",
+                    "time", "{'type':'int','logicalType':'time-millis'}",
+                    "instant", "{'type':'long','logicalType':'timestamp-millis'}",
+                    "local", "{'type':'long','logicalType':'local-timestamp-millis'}",
+                    "array", "{'type':'array','items':'int'}",
+                    "union", "['null','long','string']");
+
+    private final List<String> warnings = new ArrayList<>();
+    private final Map<String, String> options = new HashMap<>();
+    private ParsedSchema keys;
+    private ParsedSchema values;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "id,name\n007,Ann\n8,Bo",
+                "id;name\r\n007;Ann\r\n8;Bo\r\n\u001a",
+                "id\tname\r007\tAnn\r8\tBo\r",
+                "\"id\"|\"name\"\n\"007\"|\"Ann\"\n\"8\"|\"Bo\"\n",
+                "sep=:\nid:name\n007:Ann\n8:Bo\n",
+                "sep=;\r\nid;name\n007;Ann\n8;Bo\n",
+                "\n\n,\nid,name\n\n007,Ann\n,\n  \n8,Bo\n,\n",
+                ",id,name,\n,007,Ann,\n,8,Bo\n",
+                "id, name\n007, Ann\n8, Bo\n",
+                "Customers\nid,name\n007,Ann\n8,Bo\n",
+                "Customers, by id;\nExported 2026-01-31;\n;\nid;name\n007;Ann\n8;Bo\n",
+                "id,name\n007,Ann\nid,name\n8,Bo\n"
+            })
+    void everyLayoutGivesTheSameRecordsAndCellsStayText(String csv) {
+        assertThat(read(csv))
+                .containsExactly("{'id':'007','name':'Ann'}", "{'id':'8','name':'Bo'}");
+    }
+
+    @Test
+    void quotesKeepSeparatorsAndLineBreaksAndDistinguishEmptyFromNull() {
+        assertThat(read("a;b;c;d\r\n\"x;\"\"y\"\"\nz\";;\"\"; 1,5 \r\n"))
+                .containsExactly("{'a':'x;\\'y\\'\\nz','b':null,'c':'','d':' 1,5 '}");
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void aSkippedTitleIsReported() {
+        read("Customers\n\nid,name\n1,Ann\n");
+
+        assertThat(warnings).singleElement().asString().startsWith("Line 3 is read as the header");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    a,b,a/1,2,3                | duplicate name 'a' in columns 1 and 3
+                    a,b/1,2/x,y,z/3,4          | Line 3 has 'z' in column 3
+                    a,b/x,y,z/3,4              | Line 2 has 'z' in column 3
+                    a,b/1,2/Total              | Line 3 has only 1 of the 2 columns
+                    a,b/"1/2",3/"x,y/4,5       | The row on line 4 has a misplaced or unclosed quote
+                    a,b/"x"y,1                 | The row on line 2 has a misplaced or unclosed quote
+                    a,b;c/x,y;z                | The separator could be ',' or ';'
+                    name/Smith, Ann/Jones, Bo  | set header_line or separator
+                    Title/a;b/x;y              | set header_line or separator
+                    1,Ann/2,Bo                 | may be data and not a header
+                    a, b/1, "x"                | space before the opening quote
+                    {"a":1,"b":2}              | looks like JSON
+                    //                         | has no header
+                    """)
+    void anAmbiguousOrMalformedFileIsRejectedWithItsLine(String csv, String message) {
+        assertThatThrownBy(() -> read(csv.replace('/', '\n')))
+                .isInstanceOf(CsvException.class)
+                .hasMessageContaining(message);
+    }
+
+    @Test
+    void optionsResolveWhatIsAmbiguous() {
+        options.putAll(Map.of("header_line", "2", "separator", "semicolon", "pad_rows", "true"));
+
+        assertThat(read("x;y\nland;2026\nDE\n")).containsExactly("{'land':'DE','2026':null}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    string  | 007                       |                         | '007'
+                    string  | ``                        |                         | ''
+                    long    | 007                       |                         | 7
+                    long    | 9 007 199 254 740 993     |                         | 9007199254740993
+                    long    | 1.234                     | decimal=comma           | 1234
+                    double  | -12,5                     |                         | -12.5
+                    double  | 1.234,5                   |                         | 1234.5
+                    double  | 1,234.5                   |                         | 1234.5
+                    double  | 0,125                     |                         | 0.125
+                    double  | 1,234                     | decimal=point           | 1234
+                    decimal | 12345678901234567890,125  |                         | 12345678901234567890.125
+                    boolean | TRUE                      |                         | true
+                    date    | 31.01.2026                |                         | '2026-01-31'
+                    date    | 1/2/2026                  | date_order=mdy          | '2026-01-02'
+                    date    | 2026-01-31 00:00:00       |                         | '2026-01-31'
+                    time    | 12:05 AM                  |                         | '00:05:00'
+                    instant | 2026-01-31 12:30:00.5+01  |                         | '2026-01-31T12:30:00.5+01:00'
+                    instant | 31.07.2026 9:30           | time_zone=Europe/Berlin | '2026-07-31T09:30:00+02:00'
+                    instant | 1769862600000             |                         | 1769862600000
+                    local   | 2026-01-31 12:30          |                         | '2026-01-31T12:30:00'
+                    array   | [1,2]                     |                         | [1,2]
+                    union   | 007                       |                         | '007'
+                    union   | 7                         |                         | 7
+                    union   | ``                        |                         | null
+                    """)
+    void aCellGetsTheTypeOfItsField(String type, String cell, String option, String json)
+            throws Exception {
+        assertThat(readCell(type, cell, option)).containsExactly("{'id':'a','v':" + json + "}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    double  | 1,234            |                         | could be 1234 or 1.234
+                    double  | 1.234            |                         | could be 1.234 or 1234
+                    double  | 1.5              | decimal=comma           | decimal mark ','
+                    double  | 15%              |                         | is not a number
+                    long    | 1,5              |                         | is not an integer
+                    long    | 1.23457E+11      |                         | may have lost digits
+                    long    | ``               |                         | requires a value
+                    int     | 3000000000       |                         | does not match the schema
+                    date    | 01/02/2026       |                         | Set date_order
+                    date    | 31.02.2026       |                         | no day 31 in month 02
+                    date    | 46053            |                         | is not a date
+                    instant | 2026-01-31 12:30 |                         | Set time_zone
+                    instant | 2026-10-25 02:30 | time_zone=Europe/Berlin | clocks change
+                    instant | 1769862600       |                         | is not a timestamp
+                    array   | [1],"id":"b"     |                         | is not a JSON array
+                    """)
+    void aCellIsNeverGuessed(String type, String cell, String option, String message) {
+        assertThatThrownBy(() -> readCell(type, cell, option))
+                .hasMessageContainingAll("line 2", message);
+    }
+
+    @Test
+    void anotherRowShowsTheDecimalMark() throws Exception {
+        values = record("{'name':'id','type':'string'},{'name':'v','type':'double'}");
+
+        assertThat(read("id;v\na;1.234\nb;0,5"))
+                .containsExactly("{'id':'a','v':1234}", "{'id':'b','v':0.5}");
+        assertThat(read("id,v\na,1.234")).containsExactly("{'id':'a','v':1.234}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    AVRO     | {'type':'record','name':'R','fields':[{'name':'order_id','type':'long'},{'name':'n','type':'int','default':1},{'name':'to','type':{'type':'record','name':'A','fields':[{'name':'zip','type':'string'}]}}]}
+                    JSON     | {'properties':{'order_id':{'$ref':'#/definitions/id'},'n':{'type':'integer'},'to':{'properties':{'zip':{'type':'string'}}}},'definitions':{'id':{'type':'integer'}}}
+                    PROTOBUF | syntax = 'proto3'; message R { int64 order_id = 1; int32 n = 2; A to = 3; } message A { string zip = 1; }
+                    """)
+    void columnsMatchTheFieldsOfEveryFormat(SchemaType type, String schema) throws Exception {
+        values = parse(type, schema);
+
+        assertThat(read("Orders;2026;Q1\nOrder ID;N;to.zip\n5;;01067\n"))
+                .containsExactly("{'order_id':5,'to':{'zip':'01067'}}");
+    }
+
+    @Test
+    void theKeyColumnFollowsTheKeySchemaAndNeedsNoFieldInTheValue() throws Exception {
+        options.put("key_column", "id");
+        values = record("{'name':'v','type':'int'}");
+        assertThat(read("id,v\n007,1")).containsExactly("007 {'v':1}");
+
+        keys = record("{'name':'number','type':'long'}");
+        assertThat(read("id,v\n007,1")).containsExactly("{'number':7} {'v':1}");
+        assertThatThrownBy(() -> read("id,v\n,1")).hasMessageContaining("Line 2 has no key");
+        assertThatThrownBy(() -> read("id,v,w\n1,1,1"))
+                .hasMessageContaining("no field for the column 'w'");
+    }
+
+    @Test
+    void aFileLongerThanTheSampleIsReadWhole() {
+        assertThat(read("a,b\n" + "\"x\ny\",1\n".repeat(20_000)))
+                .hasSize(20_000)
+                .containsOnly("{'a':'x\\ny','b':'1'}");
+        assertThatThrownBy(() -> read("a,b\n1,\"" + "x".repeat(300_000)))
+                .hasMessageContaining("line 2");
+    }
+
+    private List<String> readCell(String type, String cell, String option) throws InvalidSchema {
+        if (option != null) {
+            options.put(option.split("=")[0], option.split("=")[1]);
+        }
+        String avro = AVRO_TYPES.getOrDefault(type, "'" + type + "'");
+        values = record("{'name':'id','type':'string'},{'name':'v','type':" + avro + "}");
+        return read("id;v\na;" + cell);
+    }
+
+    private static ParsedSchema record(String fields) throws InvalidSchema {
+        return parse(SchemaType.AVRO, "{'type':'record','name':'R','fields':[" + fields + "]}");
+    }
+
+    private static ParsedSchema parse(SchemaType type, String text) throws InvalidSchema {
+        return SchemaParser.parse(SchemaSource.of(type, text.replace('\'', '"')));
+    }
+
+    private List<String> read(String csv) {
+        var rows =
+                new CsvRecords(
+                        new StringReader(csv),
+                        CsvOptions.parse(options::get, name -> name),
+                        new CsvRecords.Target(keys, values, 100_000),
+                        warnings::add);
+        List<String> records = new ArrayList<>();
+        for (CsvRecords.Converted row = rows.next(); row != null; row = rows.next()) {
+            String key = row.key() == null ? "" : new String(row.key(), UTF_8) + " ";
+            records.add((key + new String(row.value(), UTF_8)).replace('"', '\''));
+        }
+        return records;
+    }
+}
