@@ -120,11 +120,17 @@ final class JsonContent {
             parts.add(new Part("/items/" + i, item(writer, i), item(reader, i)));
         }
         parts.add(new Part("/items", item(writer, places), item(reader, places)));
-        parts.add(
-                new Part(
-                        "/contains",
-                        orAnything(writer.getContainedItemSchema()),
-                        orAnything(reader.getContainedItemSchema())));
+        if (reader.getContainedItemSchema() != null) {
+            Schema before = orAnything(writer.getContainedItemSchema());
+            ContainsCount count = ContainsCount.of(reader);
+            if (count.min() > 0) {
+                parts.add(new Part("/contains", before, reader.getContainedItemSchema()));
+            }
+            // Under a maximum, matching more items rejects more arrays.
+            if (count.max() != ContainsCount.UNLIMITED) {
+                parts.add(new Part("/contains", reader.getContainedItemSchema(), before));
+            }
+        }
         return parts;
     }
 

@@ -81,9 +81,14 @@ final class JsonDrafts {
         older.forEachEntry((name, value) -> {
             if (WITH_NAMED_SCHEMAS.contains(name) && value instanceof ObjectNode named) {
                 ObjectNode all = result.putObject(name);
-                named.forEachEntry((key, each) -> all.set(key, named(name, each, isNewer)));
+                named.forEachEntry((key, each) ->
+                        all.set(
+                                name.equals("patternProperties") ? EcmaPatterns.forJava(key) : key,
+                                named(name, each, isNewer)));
             } else if (WITH_SCHEMAS.contains(name)) {
                 result.set(name, convert(value, isNewer));
+            } else if (name.equals("pattern") && value.isString()) {
+                result.put(name, EcmaPatterns.forJava(value.asString()));
             } else if (!DESCRIPTIONS.contains(name)) {
                 result.set(name, value);
             }
@@ -113,6 +118,7 @@ final class JsonDrafts {
                 result.set(older, value);
             }
         });
+        ContainsCount.moveIntoContains(result);
         boolean isPlain = SEEN_THROUGH.stream().noneMatch(schema::has);
         addIfAbsent(result, "additionalProperties", schema.get("unevaluatedProperties"), isPlain);
         addIfAbsent(result, "additionalItems", schema.get("unevaluatedItems"), isPlain);

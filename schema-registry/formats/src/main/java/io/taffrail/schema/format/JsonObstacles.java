@@ -153,6 +153,7 @@ final class JsonObstacles {
             List<Obstacle> found =
                     new ArrayList<>(rules(JsonContent.rulesOf(from), JsonContent.rulesOf(to)));
             found.addAll(parts(JsonContent.parts(from, to)));
+            found.addAll(counts(from, to));
             return found;
         }
         if (writer instanceof NotSchema from && reader instanceof NotSchema to) {
@@ -189,6 +190,33 @@ final class JsonObstacles {
                                         + name
                                         + ", which the writer may omit: give it a default"));
             }
+        }
+        return found;
+    }
+
+    private static List<Obstacle> counts(ArraySchema writer, ArraySchema reader) {
+        if (reader.getContainedItemSchema() == null) {
+            return List.of();
+        }
+        ContainsCount before = ContainsCount.of(writer);
+        ContainsCount after = ContainsCount.of(reader);
+        List<Obstacle> found = new ArrayList<>();
+        if (after.min() > before.min()) {
+            found.add(
+                    new Obstacle(
+                            "/minContains",
+                            "the reader has " + after.min() + ", the writer " + before.min()));
+        }
+        if (after.max() < before.max()) {
+            found.add(
+                    new Obstacle(
+                            "/maxContains",
+                            "the reader has "
+                                    + after.max()
+                                    + ", the writer "
+                                    + (before.max() == ContainsCount.UNLIMITED
+                                            ? "nothing"
+                                            : before.max())));
         }
         return found;
     }

@@ -19,7 +19,8 @@ record JsonReferences(List<NamedText> schemas) {
             }
         }
         for (NamedText schema : schemas) {
-            if (name.endsWith("/" + schema.name())) {
+            String relative = schema.name().replaceFirst("^(\\.{0,2}/)+", "");
+            if (("/" + name).endsWith("/" + relative) || name.endsWith(":" + relative)) {
                 return schema.text();
             }
         }

@@ -85,6 +85,9 @@ final class JsonValidator {
                                         SchemaRegistryConfig.builder()
                                                 .locale(Locale.ROOT)
                                                 .pathType(PathType.LEGACY)
+                                                // An id may be relative, such as the name of a
+                                                // file.
+                                                .schemaIdValidator((_, _, _, _, _) -> true)
                                                 .regularExpressionFactory(PATTERNS)
                                                 .build()));
     }

@@ -57,8 +57,8 @@ final class ProtoObstacles {
             } else if (field.isRequired()) {
                 add(field, "the reader does not have it, but the writer requires it");
             }
-            if (hasLeftItsOneof(field, reader)) {
-                add(field, "the reader has moved it out of its oneof");
+            if (same == null && hasOneofOf(field, reader)) {
+                add(field, "the reader has removed it from its oneof");
             }
         }
         for (FieldDescriptor field : reader.getFields()) {
@@ -92,16 +92,15 @@ final class ProtoObstacles {
                 : message.getFullName().substring(filePackage.length() + 1);
     }
 
-    /** The reader would not know that this one was set, and not the others. */
-    private static boolean hasLeftItsOneof(FieldDescriptor field, Descriptor reader) {
+    /** Such a reader would take the oneof for unset. Removing a whole oneof is harmless. */
+    private static boolean hasOneofOf(FieldDescriptor field, Descriptor reader) {
         OneofDescriptor oneof = field.getRealContainingOneof();
         return oneof != null
-                && reader.getRealOneofs().stream()
-                        .filter(each -> each.getName().equals(oneof.getName()))
-                        .anyMatch(each ->
-                                each.getFields().stream()
-                                        .noneMatch(
-                                                other -> other.getNumber() == field.getNumber()));
+                && (reader.getRealOneofs().stream()
+                                .anyMatch(each -> each.getName().equals(oneof.getName()))
+                        || oneof.getFields().stream()
+                                .anyMatch(each ->
+                                        reader.findFieldByNumber(each.getNumber()) != null));
     }
 
     private void compareNew(FieldDescriptor field, Descriptor writer) {
@@ -122,8 +121,14 @@ final class ProtoObstacles {
                         .map(each -> writer.findFieldByNumber(each.getNumber()))
                         .filter(Objects::nonNull)
                         .toList();
-        long alone = before.stream().filter(each -> each.getRealContainingOneof() == null).count();
-        if (alone > 1 || (alone == 1 && before.size() > 1)) {
+        long independent =
+                before.stream()
+                        .map(each ->
+                                Objects.<Object>requireNonNullElse(
+                                        each.getRealContainingOneof(), each))
+                        .distinct()
+                        .count();
+        if (independent > 1) {
             found.add(
                     localName(oneof.getContainingType())
                             + "."

@@ -19,7 +19,11 @@ interface SafePattern {
     boolean isFoundIn(String text);
 
     /** Throws an {@link IllegalArgumentException} for what is no regular expression. */
-    static SafePattern of(String regex) {
+    static SafePattern of(String pattern) {
+        return compile(EcmaPatterns.forJava(pattern));
+    }
+
+    private static SafePattern compile(String regex) {
         if (copies(regex) > COPIES_MAX) {
             return stoppable(regex);
         }

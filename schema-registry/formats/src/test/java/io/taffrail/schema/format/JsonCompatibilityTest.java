@@ -107,6 +107,12 @@ class JsonCompatibilityTest {
                     a weaker consequence | {"if": {"required": ["a"]}, "then": {"required": ["b"]}} | {"if": {"required": ["a"]}, "then": {"required": ["b", "c"]}} | yes | no
                     names of any length | {"type": "object"} | {"type": "object", "propertyNames": {"maxLength": 3}} | yes | no
                     an item that need not be there | {"type": "array"} | {"type": "array", "contains": {"type": "string"}} | yes | no
+                    fewer matching items | {"$schema": "https://json-schema.org/draft/2020-12/schema", "contains": {"const": 1}, "minContains": 2} | {"$schema": "https://json-schema.org/draft/2020-12/schema", "contains": {"const": 1}, "minContains": 3} | yes | no
+                    no matching item, in an array that may be null | {"$schema": "https://json-schema.org/draft/2020-12/schema", "type": ["array", "null"], "contains": {"const": 1}, "minContains": 0} | {"$schema": "https://json-schema.org/draft/2020-12/schema", "type": ["array", "null"], "contains": {"const": 1}} | yes | no
+                    more matching items | {"$schema": "https://json-schema.org/draft/2020-12/schema", "contains": {"const": 1}, "maxContains": 3} | {"$schema": "https://json-schema.org/draft/2020-12/schema", "contains": {"const": 1}, "maxContains": 2} | yes | no
+                    a maximum of other items | {"$schema": "https://json-schema.org/draft/2020-12/schema", "contains": {"type": "number"}, "maxContains": 2} | {"$schema": "https://json-schema.org/draft/2020-12/schema", "contains": {"type": "integer"}, "maxContains": 2} | no | no
+                    relative ids | {"$id": "a.json", "items": {"$ref": "#/definitions/a"}, "definitions": {"a": {"type": "number"}}} | {"$id": "v1/a.json", "items": {"$ref": "#/definitions/a"}, "definitions": {"a": {"type": "integer"}}} | yes | no
+                    long Unicode names | {"type": "string", "pattern": "\\\\p{Letter}"} | {"type": "string", "pattern": "\\\\p{L}"} | yes | yes
                     not what is not forbidden | {"not": {"not": {"type": "number"}}} | {"not": {"not": {"type": "integer"}}} | yes | no
                     """)
     void schemasReadEachOther(String why, String one, String other, String reads, String isRead)

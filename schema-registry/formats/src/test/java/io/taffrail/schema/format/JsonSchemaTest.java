@@ -28,6 +28,23 @@ class JsonSchemaTest {
               "items": {"type": "array", "items": {"type": "object", "properties": {"price": {"type": "number", "minimum": 0}}}}}}
             """;
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    ^\\\\p{Uppercase_Letter}\\\\p{Letter}*$ | Ærø | ærø
+                    ^\\\\P{General_Category=Decimal_Number}$ | a | ٣
+                    ^\\\\p{Script=Greek}\\\\p{Alphabetic}$ | λx | xλ
+                    ^\\\\u{1F600}$ | 😀 | u
+                    """)
+    void patternsUseTheUnicodeEscapesOfJavaScript(String pattern, String valid, String invalid)
+            throws Exception {
+        ParsedSchema schema = parse("{\"type\": \"string\", \"pattern\": \"" + pattern + "\"}");
+        assertThat(encode(schema, "\"" + valid + "\"")).isNotEmpty();
+        assertThatThrownBy(() -> encode(schema, "\"" + invalid + "\"")).isInstanceOf(Misfit.class);
+    }
+
     @Test
     void theTextIsMinimizedAndKeepsItsOrder() throws InvalidSchema {
         ParsedSchema schema =
@@ -89,7 +106,15 @@ class JsonSchemaTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "https://taffrail.example/schemas/order.json"})
+    @ValueSource(
+            strings = {
+                "",
+                "https://taffrail.example/schemas/order.json",
+                "order.json",
+                "/v1/order.json",
+                "v1/order",
+                "urn:shop:order"
+            })
     void aSchemaUsesItsReferencesAndNothingElse(String id) throws Exception {
         String order =
                 "{\"$schema\": \"http://json-schema.org/draft-07/schema#\", "
@@ -103,7 +128,7 @@ class JsonSchemaTest {
                                 new NamedText("number.json", "{\"type\": \"integer\"}"),
                                 new NamedText(
                                         "money.json",
-                                        "{\"definitions\": {\"cents\": {\"$ref\": \"number.json\"}}}")));
+                                        "{\"$id\": \"money.json\", \"definitions\": {\"cents\": {\"$ref\": \"number.json\"}}}")));
         ParsedSchema schema = SchemaParser.parse(source);
         assertThat(encode(schema, "{\"price\": 5}")).isNotEmpty();
         assertThatThrownBy(() -> encode(schema, "{\"price\": 5.5}"))

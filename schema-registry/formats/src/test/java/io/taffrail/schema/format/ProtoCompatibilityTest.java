@@ -56,7 +56,12 @@ class ProtoCompatibilityTest {
                     a field that knows whether it is set | optional string a = 1; | string a = 1; | yes | yes
                     a field in a new oneof | oneof o { string a = 1; } | string a = 1; | yes | yes
                     two fields in a new oneof | oneof o { string a = 1; string b = 2; } | string a = 1; string b = 2; | no | yes
-                    a field in an old oneof | oneof o { string a = 1; string b = 2; } | oneof o { string a = 1; } string b = 2; | no | no
+                    a field in an old oneof | oneof o { string a = 1; string b = 2; } | oneof o { string a = 1; } string b = 2; | no | yes
+                    two oneofs merged | oneof o { string a = 1; string b = 2; } | oneof o { string a = 1; } oneof q { string b = 2; } | no | yes
+                    a field moved to another oneof | oneof o { string a = 1; } oneof q { string b = 2; string c = 3; } | oneof o { string a = 1; string b = 2; } oneof q { string c = 3; } | no | no
+                    a field removed from a renamed oneof | oneof q { string a = 1; } | oneof o { string a = 1; string b = 2; } | no | yes
+                    a field removed from a dissolved oneof | string a = 1; | oneof o { string a = 1; string b = 2; } | no | yes
+                    a removed oneof | string c = 3; | oneof o { string a = 1; string b = 2; } | yes | yes
                     a new field in a oneof | oneof o { string a = 1; string b = 2; } | oneof o { string a = 1; } | yes | no
                     a renamed oneof | oneof q { string a = 1; string b = 2; } | oneof o { string a = 1; string b = 2; } | yes | yes
                     a message within | message I { int32 x = 1; } | message I { string x = 1; } | no | no

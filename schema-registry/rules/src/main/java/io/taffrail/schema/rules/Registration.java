@@ -49,7 +49,7 @@ public final class Registration implements Change<RegisteredSchema> {
         SubjectConfig config = Scope.config(image, name);
         SchemaRequest wanted = completed(image.latest(name));
         boolean normalizes = isNormalized || Boolean.TRUE.equals(config.normalize());
-        ParsedSchema parsed = parse(image, wanted.content(), normalizes);
+        ParsedSchema parsed = parse(image, wanted.content(), mode, normalizes);
         SchemaContent content = stored(wanted, parsed);
 
         Integer knownId = image.idOf(subject.context(), content);
@@ -113,8 +113,13 @@ public final class Registration implements Change<RegisteredSchema> {
                 request.version());
     }
 
-    private ParsedSchema parse(RegistryImage image, SchemaContent content, boolean normalizes) {
-        ParsedSchema parsed = parsing.parse(image, subject.context(), content);
+    private ParsedSchema parse(
+            RegistryImage image, SchemaContent content, Mode mode, boolean normalizes) {
+        // Records were written with an imported schema, even if it is invalid by today's rules.
+        ParsedSchema parsed =
+                mode == Mode.IMPORT
+                        ? parsing.parseRegistered(image, subject.context(), content)
+                        : parsing.parse(image, subject.context(), content);
         return normalizes ? parsed.normalized() : parsed;
     }
 

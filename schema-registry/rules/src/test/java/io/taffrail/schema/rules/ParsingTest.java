@@ -3,10 +3,13 @@ package io.taffrail.schema.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.schema.Mode;
 import io.taffrail.schema.RegisteredSchema;
+import io.taffrail.schema.RegistryEntry;
 import io.taffrail.schema.RegistryEntry.SchemaWritten;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.SchemaType;
+import io.taffrail.schema.Subject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -28,5 +31,24 @@ class ParsingTest {
         assertThatThrownBy(() -> parsing.parse(image, ".", schema.content()))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining("default");
+    }
+
+    @Test
+    void anImportAcceptsWhatAnOlderRegistryAccepted() {
+        String text =
+                """
+                {"type":"record","name":"R","fields":[{"name":"a-b","type":"string","default":null}]}\
+                """;
+        RegistryImage image = RegistryImage.EMPTY;
+        for (RegistryEntry entry :
+                SettingChanges.mode(null, Mode.IMPORT, false).decide(image, 0).entries()) {
+            image = image.evolve(entry);
+        }
+        var request = new SchemaRequest(text, SchemaType.AVRO, List.of(), null, null, 7, 1);
+        var registration =
+                new Registration(
+                        new Parsing(new ParsedSchemas()), Subject.parse("old"), request, false);
+
+        assertThat(registration.decide(image, 0).answer().text()).isEqualTo(text);
     }
 }

@@ -4,9 +4,10 @@ import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.SchemaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.StringNode;
+import tools.jackson.databind.node.POJONode;
+import tools.jackson.databind.util.RawValue;
 
-/** The schema alone: as JSON where it is JSON, and otherwise as a text. */
+/** The schema alone: JSON, or the unquoted text of a .proto file. */
 final class SchemaText {
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -15,7 +16,7 @@ final class SchemaText {
 
     static JsonNode of(RegisteredSchema schema) {
         return schema.type() == SchemaType.PROTOBUF
-                ? StringNode.valueOf(schema.text())
+                ? new POJONode(new RawValue(schema.text()))
                 : JSON.readTree(schema.text());
     }
 }
