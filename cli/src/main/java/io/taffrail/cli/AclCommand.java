@@ -110,6 +110,11 @@ final class AclCommand {
                         "Deny the operations instead of allowing them. Deny takes precedence over allow.")
         private boolean isDenied;
 
+        @Option(
+                names = "--force",
+                description = "Proceed even if you may lose ALTER on the cluster.")
+        private boolean isForced;
+
         List<AclBinding> bindings() {
             List<AclPreset> presets =
                     operations.stream().flatMap(word -> AclPreset.named(word).stream()).toList();
@@ -220,16 +225,12 @@ final class AclCommand {
         try (Admin admin = on.admin()) {
             Collection<AclBinding> found =
                     admin.describeAcls(AclBindingFilter.ANY).values().get().stream()
-                            .filter(acl -> user == null || isOf(acl, user))
+                            .filter(acl -> user == null || AclChecks.isOf(acl, user))
                             .sorted(Comparator.comparing(AclBinding::toString))
                             .toList();
             print(as, found, new Planned());
         }
         return 0;
-    }
-
-    private static boolean isOf(AclBinding acl, String user) {
-        return acl.entry().principal().equals(user.contains(":") ? user : "User:" + user);
     }
 
     @Command(
@@ -246,7 +247,10 @@ final class AclCommand {
     int add(@Mixin Cluster on, @Mixin Output as, @Mixin About about)
             throws ExecutionException, InterruptedException {
         List<AclBinding> bindings = about.bindings();
-        bindings.forEach(AclCommand::requireEffective);
+        bindings.forEach(AclChecks::requireEffective);
+        if (!about.isForced) {
+            AclChecks.requireNoLockout(bindings, AclPermissionType.DENY);
+        }
         try (Admin admin = on.admin()) {
             if (about.planned.isDryRun()) {
                 Permissions.requireOnCluster(admin, AclOperation.ALTER);
@@ -276,6 +280,9 @@ final class AclCommand {
                         "No ACL matches these arguments exactly. List the ACLs with"
                                 + " `taffrail acl list`.");
             }
+            if (!about.isForced) {
+                AclChecks.requireNoLockout(removed, AclPermissionType.ALLOW);
+            }
             if (about.planned.isDryRun()) {
                 Permissions.requireOnCluster(admin, AclOperation.ALTER);
             }
@@ -290,24 +297,6 @@ final class AclCommand {
                     about.planned);
         }
         return 0;
-    }
-
-    /** Rejects ACLs that would match no request. They can still be removed. */
-    private static void requireEffective(AclBinding acl) {
-        String name = acl.pattern().name();
-        if (acl.pattern().patternType() == PatternType.PREFIXED && name.endsWith("*")) {
-            throw new CommandFailure(
-                    "The prefix "
-                            + name
-                            + " contains *, which is not a wildcard in a prefix. Remove the *, or use '*' without --prefix for all resources.");
-        }
-        String host = acl.entry().host();
-        if (!host.matches("\\*|([\\d.]+|\\[?[\\p{XDigit}.]*:[\\p{XDigit}:.]*]?)(/\\d{1,3})?")) {
-            throw new CommandFailure(
-                    "--host "
-                            + host
-                            + " is not an IP address. Use an address such as 10.0.0.7, a range such as 10.0.0.0/8, or * for all.");
-        }
     }
 
     private static List<AclBinding> found(Admin admin, List<AclBindingFilter> filters)

@@ -377,7 +377,7 @@ class CredentialLifecycleTest {
     }
 
     @Test
-    void aWaitingPageReturnsNoRecordThatIsWrittenAfterTheRevocation() throws Exception {
+    void aRevocationEndsALongPollThatHasNoRecords() throws Exception {
         Credential member = addReader("waiting");
         Credential key = key(ADMIN, "{}", Set.of());
         awaitAccepted(member);
@@ -392,12 +392,21 @@ class CredentialLifecycleTest {
             expected.put(sendAsync(key, "GET", path, ""), 401);
             expected.put(sendAsync(member, "GET", path, ""), 403);
         }
+        must(ADMIN, "POST", "/consumers/waiting", "{\"name\":\"one\",\"format\":\"binary\"}");
+        String consumer = "/consumers/waiting/instances/one";
+        must(
+                ADMIN,
+                "POST",
+                consumer + "/assignments",
+                "{\"partitions\":[{\"topic\":\"orders\",\"partition\":0}]}");
+        expected.put(sendAsync(key, "GET", consumer + "/records?timeout=60000", ""), 401);
         await().during(Duration.ofSeconds(1))
                 .until(() -> expected.keySet().stream().noneMatch(CompletableFuture::isDone));
 
         must(ADMIN, "DELETE", V3 + "/api-keys/" + idOf(key), "");
         must(ADMIN, "DELETE", V3 + "/user-groups/readers/members/waiting", "");
-        must(ADMIN, "POST", "/topics/orders/records", "1");
+        await().atMost(Duration.ofSeconds(10))
+                .until(() -> expected.keySet().stream().allMatch(CompletableFuture::isDone));
 
         expected.forEach((page, status) ->
                 assertThat(page.join().statusCode())

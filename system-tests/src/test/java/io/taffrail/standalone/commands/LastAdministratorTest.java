@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LastAdministratorTest {
 
     @Test
-    void neitherTheUserNorTheMembershipIsRemovedWithoutForce(@TempDir Path directory)
+    void neitherTheUserNorTheMembershipNorTheAclIsRemovedWithoutForce(@TempDir Path directory)
             throws Exception {
         try (var node = new SecuredCalls(directory)) {
             node.call(
@@ -29,6 +29,36 @@ class LastAdministratorTest {
             assertThat(node.send("ops", "DELETE", "users/ops", "").statusCode()).isEqualTo(409);
             assertThat(node.send("ops", "DELETE", "user-groups/staff/members/ops", "").statusCode())
                     .isEqualTo(204);
+            String acls =
+                    "acls?resource_type=CLUSTER&pattern_type=ANY&operation=ANY&permission=ANY";
+            assertThat(node.send("ops", "DELETE", acls, "").body())
+                    .contains("ops would lose ALTER");
+            assertThat(
+                            node.send("ops", "DELETE", acls + "&force=true&dry_run=true", "")
+                                    .statusCode())
+                    .isEqualTo(200);
+            assertThat(
+                            node.send(
+                                            "ops",
+                                            "POST",
+                                            "acls",
+                                            "{'resource_type':'CLUSTER','resource_name':'kafka-cluster','pattern_type':'LITERAL','principal':'User:*','host':'*','operation':'ALL','permission':'DENY'}")
+                                    .statusCode())
+                    .isEqualTo(409);
+            for (String line :
+                    List.of(
+                            "acl remove Group:admins alter --cluster --host 127.0.0.0/8",
+                            "acl add ops all --cluster --deny")) {
+                assertThat(
+                                node.run(
+                                                "ops",
+                                                "",
+                                                List.of(
+                                                        (line + " --http " + node.httpUrl())
+                                                                .split(" ")))
+                                        .output())
+                        .contains("could lose ALTER", "--force");
+            }
             assertThat(remove(node, "admins ops")).contains("only administrator", "--force");
             assertThat(remove(node, "admins ops --force")).contains("removed ops from admins");
         }

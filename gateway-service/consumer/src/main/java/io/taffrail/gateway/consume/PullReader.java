@@ -47,6 +47,9 @@ final class PullReader {
 
     private static final long RETRY_NS = 100_000_000;
 
+    /** A poll checks the consumer's access after each wait. */
+    private static final long ACCESS_CHECK_MS = 1_000;
+
     private final PartitionReader reader;
     private final KnownSchemas schemas;
     private final Semaphore wake;
@@ -255,7 +258,8 @@ final class PullReader {
                 probe(partition, position, longMs).answer().thenRun(wake::release);
             }
         });
-        long boundMs = quietSinceNs.isEmpty() ? waitMs : Math.min(waitMs, RETRY_NS / 1_000_000);
+        long boundMs =
+                Math.min(waitMs, quietSinceNs.isEmpty() ? ACCESS_CHECK_MS : RETRY_NS / 1_000_000);
         wake.tryAcquire(boundMs, TimeUnit.MILLISECONDS);
     }
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -207,8 +208,11 @@ public final class StatelessReader {
     /**
      * Waits until one of the partitions has a record, or all have waited for nothing. Markers and
      * records of aborted transactions are none, so a wait goes on behind them.
+     *
+     * @param isRevoked checked about once a second; true ends the wait
      */
-    public void awaitAny(Map<TopicPartition, Long> positions, int waitMs) {
+    public void awaitAny(
+            Map<TopicPartition, Long> positions, int waitMs, BooleanSupplier isRevoked) {
         if (positions.isEmpty()) {
             return;
         }
@@ -217,17 +221,22 @@ public final class StatelessReader {
                 awaitRecord(
                         new ReadCursor(reader, partition, position),
                         Math.min(waitMs, POLL_MS_MAX),
+                        isRevoked,
                         done));
         done.completeOnTimeout(null, waitMs, TimeUnit.MILLISECONDS).join();
     }
 
-    private static void awaitRecord(ReadCursor cursor, int pollMs, CompletableFuture<Void> done) {
+    private static void awaitRecord(
+            ReadCursor cursor,
+            int pollMs,
+            BooleanSupplier isRevoked,
+            CompletableFuture<Void> done) {
         cursor.read(1, pollMs)
                 .thenAcceptAsync(read -> {
-                    if (done.isDone() || hasRecordOrError(read)) {
+                    if (done.isDone() || hasRecordOrError(read) || isRevoked.getAsBoolean()) {
                         done.complete(null);
                     } else {
-                        awaitRecord(cursor, pollMs, done);
+                        awaitRecord(cursor, pollMs, isRevoked, done);
                     }
                 });
     }

@@ -78,6 +78,12 @@ final class Pages {
                     positions().keySet().stream().map(TopicPartition::topic).distinct().toList();
             return new ReadRight(call.caller(), topics, null);
         }
+
+        void awaitRecords(StatelessReader reader, HttpCall call) {
+            ReadRight right = right(call);
+            reader.of(isolation).awaitAny(positions(), waitMs, () -> right.objection() != null);
+            orProblem(right.objection());
+        }
     }
 
     Pages(StatelessReader reader, RequestMemory memory) {
@@ -89,8 +95,7 @@ final class Pages {
         boolean mayWait =
                 query.waitMs() > 0 && !query.positions().isEmpty() && query.ends().isEmpty();
         if (!sendNow(call, query, form, mayWait)) {
-            reader.of(query.isolation()).awaitAny(query.positions(), query.waitMs());
-            orProblem(query.right(call).objection());
+            query.awaitRecords(reader, call);
             sendNow(call, query, form, false);
         }
     }

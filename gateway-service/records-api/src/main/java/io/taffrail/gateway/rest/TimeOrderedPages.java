@@ -73,8 +73,7 @@ final class TimeOrderedPages {
         Selection selection = select(query);
         boolean mayWait = query.waitMs() > 0 && query.ends().isEmpty();
         if (mayWait && hasNothing(query, selection)) {
-            pages.of(query.isolation()).awaitAny(query.positions(), query.waitMs());
-            Pages.orProblem(query.right(call).objection());
+            query.awaitRecords(pages, call);
             selection = select(query);
         }
         try (HeldBytes held = memory.hold()) {

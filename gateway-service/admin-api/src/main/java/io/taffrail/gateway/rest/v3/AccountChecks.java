@@ -5,6 +5,7 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.AccessRules;
+import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;
@@ -29,17 +30,34 @@ final class AccountChecks {
                 .toList();
     }
 
+    /** Rejects a change of ACLs after which no user with a password could undo it. */
+    static void requireAdministrator(
+            AccessImage access, CallerAccess sender, List<Acl> added, List<Acl> removed) {
+        AccessImage after = access;
+        for (Acl acl : added) {
+            after = after.with(acl);
+        }
+        for (Acl acl : removed) {
+            after = after.without(acl);
+        }
+        List<String> before = administrators(access, sender);
+        if (!before.isEmpty() && administrators(after, sender).isEmpty()) {
+            throw conflict(
+                    "This change would leave no administrator with a password: %s would lose ALTER on the cluster. Add another administrator first, or add force=true."
+                            .formatted(String.join(", ", before)));
+        }
+    }
+
     static ProblemException lastAdministrator(String user) {
+        return conflict(
+                "User "
+                        + user
+                        + " is the only administrator with a password. Add another one first, or add force=true.");
+    }
+
+    private static ProblemException conflict(String detail) {
         return new ProblemException(
-                new Problem(
-                        409,
-                        409,
-                        "conflict",
-                        "Last administrator",
-                        "User "
-                                + user
-                                + " is the only administrator with a password. Add another one first, or add force=true.",
-                        false));
+                new Problem(409, 409, "conflict", "Last administrator", detail, false));
     }
 
     /** A name in the form that ACLs use would be accepted, and then match no user. */

@@ -91,7 +91,7 @@ public final class AclsController {
         if (asked == null) {
             throw Cluster.invalid("The request body is missing. Send the ACL as a JSON object.");
         }
-        add(List.of(asked.acl()));
+        add(request, clusterId, List.of(asked.acl()));
         String address = asked.address(Addresses.of(request, clusterId).of("acls"));
         return ResponseEntity.created(URI.create(address)).build();
     }
@@ -99,17 +99,19 @@ public final class AclsController {
     /** Adds several. */
     @PostMapping("/acls:batch")
     ResponseEntity<Void> createAll(
+            HttpServletRequest request,
             @PathVariable("cluster") String clusterId,
             @RequestBody(required = false) Requests.@Nullable NewAcls asked) {
         requireAuthorizer(clusterId);
         if (asked == null || asked.data() == null) {
             throw Cluster.invalid("The field data is required. It lists the ACLs.");
         }
-        add(asked.data().stream().map(AclWords::acl).toList());
+        add(request, clusterId, asked.data().stream().map(AclWords::acl).toList());
         return ResponseEntity.status(HttpStatus.CREATED).build();
     }
 
-    private void add(List<Acl> acls) {
+    private void add(HttpServletRequest request, String clusterId, List<Acl> acls) {
+        requireAdministrator(request, clusterId, acls, List.of());
         cluster.carryOut(
                 cluster.accessAdmin().addAcls(acls),
                 image -> image.access().acls().containsAll(acls));
@@ -140,7 +142,13 @@ public final class AclsController {
                         host,
                         operation,
                         permission);
-        List<Acl> gone = remove(asked.filter());
+        AclFilter filter = asked.filter();
+        requireAdministrator(
+                request,
+                clusterId,
+                List.of(),
+                cluster.image(clusterId).access().acls().stream().filter(filter::selects).toList());
+        List<Acl> gone = remove(filter);
         cluster.awaitShown(image -> image.access().acls().stream().noneMatch(gone::contains));
         return new AclList(resources(gone, clusterId, Addresses.of(request, clusterId).of("acls")));
     }
@@ -183,6 +191,14 @@ public final class AclsController {
                             words.permission());
                 })
                 .toList();
+    }
+
+    private void requireAdministrator(
+            HttpServletRequest request, String clusterId, List<Acl> added, List<Acl> removed) {
+        if (!PlanRequest.flag(request, "force")) {
+            AccountChecks.requireAdministrator(
+                    cluster.image(clusterId).access(), cluster.caller(), added, removed);
+        }
     }
 
     private void requireAuthorizer(String clusterId) {

@@ -56,7 +56,7 @@ public final class DestructiveRoutes extends HttpFilter {
             PUT    /mode/{subject} force
             DELETE /mode/{subject} recursive
             DELETE /contexts/{context}
-            DELETE /v3/clusters/{cluster}/acls resource_type resource_name pattern_type principal host operation permission
+            DELETE /v3/clusters/{cluster}/acls resource_type resource_name pattern_type principal host operation permission force
             PUT    /v3/clusters/{cluster}/users/{user} create_only
             DELETE /v3/clusters/{cluster}/users/{user} force
             DELETE /v3/clusters/{cluster}/user-groups/{group}/members/{user} force
