@@ -32,7 +32,7 @@ function connectWorker(port, connectors) {
   }).listen(port, "127.0.0.1").unref();
 }
 
-export async function confirmations({ page, url, kafka, connectPort }) {
+export async function confirmations({ page, url, kafka, hanging, connectPort }) {
   const request = (method, path, body) => fetch(url + path, { method, headers: { "Content-Type": "application/json" }, ...(body === undefined ? {} : { body: JSON.stringify(body) }) });
   const api = async (method, path, body) => {
     const response = await request(method, path, body);
@@ -84,6 +84,19 @@ export async function confirmations({ page, url, kafka, connectPort }) {
   };
   process.on("exit", () => producers.forEach((kcat) => kcat.kill("SIGKILL")));
 
+  const hangingProducers = new Map();
+  const hangingAt = (name) => read(`${topic(name)}/partitions/0/transactions`, ({ data }) => data.map((each) => each.start_offset));
+  const hang = async (name, sequence) => {
+    if (sequence === 0) {
+      hangingProducers.set(name, 7_000_000 + hangingProducers.size);
+      // The dashboard checks the partitions that groups read.
+      await api("POST", "/transactions", { records: [{ topic: name, value: 1 }], offsets: { [name]: [{ topic: name, partition: 0, offset: 0 }] } });
+    }
+    const result = await (await fetch(`${hanging}/${name}/${hangingProducers.get(name)}/${sequence}`, { method: "POST" })).text();
+    await until(`a hanging transaction (${result})`, async () => (await hangingAt(name)).length > 0);
+  };
+  const abortHanging = (name) => api("DELETE", `${topic(name)}/partitions/0/transactions/${hangingProducers.get(name)}`);
+
   const schema = (...fields) => JSON.stringify({ type: "record", name: "R", fields });
   const register = (name, ...fields) => api("POST", `/subjects/${name}/versions`, { schema: schema(...fields) });
   const ofSubject = { create: (name) => register(name), path: (name) => `/schemas/${name}`, state: (name) => read(`/subjects/${name}/versions`) };
@@ -100,6 +113,18 @@ export async function confirmations({ page, url, kafka, connectPort }) {
   const acl = (name) => ({ resource_type: "TOPIC", resource_name: name, pattern_type: "LITERAL", principal: `User:${name}`, host: "*", operation: "READ", permission: "ALLOW" });
   const acls = (name) => read(`${CLUSTER}/acls?principal=User:${name}`, ({ data }) => data.length);
   const keys = (name) => read(`${CLUSTER}/api-keys`, ({ data }) => data.filter((key) => key.user_name === name).map(({ id }) => id));
+
+  const quota = (name, value) => api("POST", `${CLUSTER}/quotas:alter`, { user: name, quotas: { producer_byte_rate: value } });
+  const ofQuota = {
+    create: (name) => quota(name, 1000),
+    path: ofUser.path,
+    isCached: true,
+    state: (name) => read(`${CLUSTER}/quotas`, ({ data }) => data.find(({ user }) => user === name)?.quotas),
+    change: (name) => quota(name, 2000),
+    remove: (name) => quota(name, null),
+  };
+  const member = (method, name) => api(method, `${CLUSTER}/user-groups/${name}/members/${name}`);
+  const ofUserGroup = { path: (name) => `/security?group=${name}`, isCached: true, state: (name) => read(`${CLUSTER}/user-groups`, ({ data }) => data.find((group) => group.group_name === name)?.members) };
 
   const [one, other] = Object.keys((await api("GET", "/ui/v1/nodes")).brokers).map(Number);
   const move = (name, replicas) => api("POST", `${CLUSTER}/topics/-/partitions/-/reassignment`, { data: [{ topic_name: name, partition_id: 0, replicas }] });
@@ -155,6 +180,14 @@ export async function confirmations({ page, url, kafka, connectPort }) {
     "Delete group": { ...ofGroup, open: () => press("Delete") },
     "Reset offsets": { ...ofGroup, open: () => press("Reset offsets") },
     "Abort transaction": { create: begin, path: () => "/transactions", open: (name) => press(`Abort ${name}`), state: (name) => read(`${CLUSTER}/transactions/${name}`, (each) => [each.state, each.producer_epoch]), change: (name) => end(name).then(() => begin(name)), remove: end },
+    "Abort hanging transaction": {
+      create: (name) => createTopic(name).then(() => hang(name, 0)),
+      path: () => "/transactions",
+      open: (name) => press(`Abort of producer ${hangingProducers.get(name)}`),
+      state: hangingAt,
+      change: (name) => abortHanging(name).then(() => hang(name, 1)),
+      remove: abortHanging,
+    },
     "Delete schemas": { ...ofSubject, open: () => press("Delete"), change: (name) => register(name, { name: "a", type: "int", default: 0 }), remove: (name) => api("DELETE", `/subjects/${name}`) },
     "Change compatibility": {
       ...ofSubject,
@@ -198,6 +231,10 @@ export async function confirmations({ page, url, kafka, connectPort }) {
       state: keys,
       remove: async (name) => api("DELETE", `${CLUSTER}/api-keys/${(await keys(name))[0]}`),
     },
+    "Add group member": { ...ofUserGroup, create: () => undefined, open: (name) => press("Add member").then(() => dialog.getByLabel(/^User/).fill(name)) },
+    "Remove group member": { ...ofUserGroup, create: (name) => member("PUT", name), open: (name) => press(`Remove member ${name}`), remove: (name) => member("DELETE", name) },
+    "Set quota": { ...ofQuota, open: (name) => press("Set quota").then(() => dialog.getByLabel(/^User/).fill(name)).then(() => dialog.getByLabel(/^Limit/).fill("3000")) },
+    "Remove quota": { ...ofQuota, open: (name) => press(`Remove producer_byte_rate of user ${name}`) },
     "Pause connector": {
       create: (name) => connectors.set(name, "RUNNING") && until("the connector", async () => JSON.stringify(await read("/ui/v1/connectors")).includes(name)),
       path: (name) => `/connectors?cluster=0&connector=${name}`,

@@ -1,8 +1,9 @@
 // Opens every confirmation dialog, and changes its target, deletes it or navigates away while the dialog is open. Then
 // exports the topic given with --export into TOPIC-copy, and produces each record of the topic given with --again again.
-//   node dev/dialogs.mjs --url URL --kafka HOST:PORT --connect-port PORT [--export TOPIC --again TOPIC] [--only words]
+//   node dev/dialogs.mjs --url URL --kafka HOST:PORT --connect-port PORT --hanging URL [--export TOPIC --again TOPIC] [--only words]
 // Needs kcat and a disposable cluster: two brokers, an authorizer with ANONYMOUS as a super user, and
-// taffrail.gateway.connect-url=http://127.0.0.1:PORT, where this script acts as the worker. Prints ✓ or ✕ for each check.
+// taffrail.gateway.connect-url=http://127.0.0.1:PORT, where this script acts as the worker.
+// --hanging is the server of HangingTransactions.java. Prints ✓ or ✕ for each check.
 import { readFileSync } from "node:fs";
 import { chromium } from "playwright-core";
 import { confirmations, until } from "./confirmations.mjs";
@@ -88,7 +89,7 @@ async function navigates(entry, otherName) {
 }
 
 const CHECKS = {};
-for (const [title, entry] of Object.entries(await confirmations({ page, url, kafka: option("kafka"), connectPort: Number(option("connect-port")) }))) {
+for (const [title, entry] of Object.entries(await confirmations({ page, url, kafka: option("kafka"), hanging: option("hanging"), connectPort: Number(option("connect-port")) }))) {
   let changed;
   if (entry.change !== undefined) CHECKS[`${title}: does not apply to a changed target`] = async () => (changed = await interferes(entry, entry.change));
   CHECKS[`${title}: closes on navigation, and applies to an unchanged target`] = () => navigates(entry, changed);

@@ -126,6 +126,6 @@ describe("a record's way", () => {
 
   it("is a command that a shell takes as it is", () => {
     const command = cliSnippet({ topic: "orders", key: "it's", value: '{"a": 1}' }).replace("./taffrail", "printf '%s|'");
-    expect(execFileSync("sh", ["-c", command]).toString()).toBe('produce|orders|{"a": 1}|-k|it\'s|');
+    expect(execFileSync("sh", ["-c", command]).toString()).toBe(`produce|orders|{"a": 1}|-k|it's|--http|${location.origin}|`);
   });
 });

@@ -45,11 +45,11 @@ describe("an export", () => {
     expect(asked.at(-1)).toEqual([1]);
   });
 
-  it("ends where the last offsets hold nothing to read", async () => {
+  it("reports the offsets that cannot be read yet", async () => {
     const portions = readOn(() => Promise.resolve({ records: [], next: "t:0=3" }), "earliest", new Map([[0, 5n]]));
     const all = [];
     for await (const portion of portions) all.push(portion);
-    expect(all).toHaveLength(1);
+    expect(all.map(({ unread }) => unread)).toEqual([undefined, { partitions: [0], offsets: 2 }]);
   });
 
   it("goes on behind a page of which a filter left nothing", async () => {

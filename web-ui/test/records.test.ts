@@ -114,8 +114,8 @@ describe("a command that is shown", () => {
 
   it("passes every name to taffrail as one argument, and never as an option", () => {
     const heard = (line: string) => execFileSync("sh", ["-c", line.replace("./taffrail", "printf '%s\\0'")], { encoding: "utf8" }).split("\0").slice(0, -1);
-    expect(heard(taffrail("group reset", [nasty], { "--to": "-100", "-t": "a b", "--execute": true, "--all": false }))).toEqual(["group", "reset", nasty, "--to=-100", "-t", "a b", "--execute"]);
-    expect(heard(taffrail("group delete", ["--all"]))).toEqual(["group", "delete", "--", "--all"]);
+    expect(heard(taffrail("group reset", [nasty], { "--to": "-100", "-t": "a b", "--execute": true, "--all": false }))).toEqual(["group", "reset", nasty, "--to=-100", "-t", "a b", "--execute", "--http", location.origin]);
+    expect(heard(taffrail("group delete", ["--all"]))).toEqual(["group", "delete", "--http", location.origin, "--", "--all"]);
   });
 
   it("never makes curl read a file", () => expect(asCurl({ method: "PUT", path: "/k", text: "@ada" }, "http://h")).toBe("curl -X PUT --data-raw @ada http://h/k"));

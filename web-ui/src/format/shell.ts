@@ -1,4 +1,5 @@
 // Every command that the dashboard shows is quoted here.
+import { gatewayAddress } from "../api/gateway";
 
 /** A command line whose words are all quoted. Only this module creates one. */
 export type ShellCommand = string & { readonly isQuoted: true };
@@ -11,9 +12,9 @@ export const shellCommand = (...words: string[]): ShellCommand => words.map(shel
 /** `true` is a flag, and an array repeats the option. `false` and null omit it. */
 type Options = Record<string, string | number | boolean | null | string[]>;
 
-/** A `taffrail` command. Arguments and values that start with a hyphen are not mistaken for options. */
+/** A `taffrail` command for this cluster, whatever the default of the shell. Arguments and values that start with a hyphen are not mistaken for options. */
 export function taffrail(subcommand: string, names: string[], options: Options = {}): ShellCommand {
-  const words = Object.entries(options).flatMap(([option, given]) => {
+  const words = Object.entries("--connect" in options ? options : { ...options, "--http": gatewayAddress() }).flatMap(([option, given]) => {
     if (given === null || typeof given === "boolean") return given === true ? [option] : [];
     return [given].flat().flatMap((value) => (String(value).startsWith("-") ? [`${option}=${value}`] : [option, String(value)]));
   });

@@ -54,6 +54,7 @@ export function ExportRecords({ topic, reader, shown, query = { from: "earliest"
         chars += lines.length;
         setProgress({ records, share: portion.share });
         if (stop.signal.aborted) break;
+        if (portion.unread !== undefined) end = `. The file is incomplete: ${plural(portion.unread.offsets, "offset")} in ${plural(portion.unread.partitions.length, "partition")} cannot be read yet, probably because of an open transaction`;
         if ((records >= EXPORT_RECORDS_MAX || chars >= EXPORT_CHARS_MAX) && portion.share < 1) {
           end = ". The export limit was reached: narrow the selection, or read the rest with curl";
           break;

@@ -38,6 +38,8 @@ export interface Portion {
   records: StoredRecord[];
   /** How much of the selection has been read, from 0 to 1. */
   share: number;
+  /** Set in the last portion if the gateway returns nothing before the ends, as it does behind an open transaction. */
+  unread?: { partitions: number[]; offsets: number };
 }
 
 /**
@@ -55,8 +57,7 @@ export async function* readOn(ask: (from: string, partitions: number[] | undefin
     const before = page.next;
     page = await ask(before, left.partitions);
     const after = leftOf(page.next, ends);
-    // The last offsets of a log may hold no readable records: no progress means the end.
-    if (page.records.length === 0 && after.offsets === left.offsets) return;
+    if (page.records.length === 0 && after.offsets === left.offsets) return yield { records: [], share: 1 - left.offsets / total, unread: left };
     left = after;
   }
 }

@@ -91,7 +91,8 @@ class DialogsPageTest {
         System.out.println("DialogsPageTest: -Dseed=" + seed);
         int connectPort = FreePorts.next();
         try (var services =
-                new ServicesInProcess(directory, settings("controller.broker-defaults"))) {
+                        new ServicesInProcess(directory, settings("controller.broker-defaults"));
+                var hanging = new HangingTransactions(services)) {
             services.broker(settings("broker.kafka"))
                     .broker(settings("broker.kafka"))
                     .gateway(
@@ -117,6 +118,8 @@ class DialogsPageTest {
                             kafka,
                             "--connect-port",
                             Integer.toString(connectPort),
+                            "--hanging",
+                            hanging.url(),
                             "--export",
                             "exported",
                             "--again",

@@ -3,6 +3,8 @@ package io.taffrail.standalone.clients;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.broker.app.BrokerApplication;
+import io.taffrail.broker.app.BrokerLifecycle;
+import io.taffrail.broker.partition.Partition;
 import io.taffrail.controller.app.ControllerApplication;
 import io.taffrail.gateway.app.GatewayApplication;
 import io.taffrail.standalone.FreePorts;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -105,6 +108,13 @@ public final class ServicesInProcess implements AutoCloseable {
             addresses.addFirst("127.0.0.1:" + port);
         }
         return addresses;
+    }
+
+    /** The replicas of all brokers. */
+    Stream<Partition> partitions() {
+        return running.stream()
+                .flatMap(service -> service.getBeanProvider(BrokerLifecycle.class).stream())
+                .flatMap(broker -> broker.node().partitions().stream());
     }
 
     public String bootstrapServers() {
