@@ -128,7 +128,7 @@ export function answer(method, url, text, key = null) {
   }
   if (path[0] === "topics" && path[2] === "table") return ok(path.length === 3 ? table(path[1], url.searchParams) : written(path[1]));
   if (path[0] === "topics" && path[2] === "records") {
-    if (method === "GET") return topicNames().includes(path[1]) ? ok(page(path[1], url.searchParams)) : problem(404, "Topic not found", `there is no topic ${path[1]}: create it, or list the topics at /topics`);
+    if (method === "GET") return topicNames().includes(path[1]) ? ok(page(path[1], url.searchParams)) : problem(404, "Topic not found", `topic ${path[1]} does not exist: create it, or list the topics at /topics`);
     const isRecord = url.searchParams.get("mode") === "record";
     const { partition, offset, timestamp } = send(path[1], isRecord ? JSON.parse(text) : { key, value: parsed(text) });
     if (isRecord) return ok({ results: [{ partition, offset, timestamp }], ok: 1, failed: 0 });
@@ -157,7 +157,7 @@ export function answer(method, url, text, key = null) {
       for (const move of moves) changed.moves.set(`${move.topic_name}-${move.partition_id}`, move.replicas);
       return ok({ data: moves.map((move) => ({ ...move, error_code: 200, message: null })) });
     }
-    case "POST consumer-groups/offsets:reset": return groupNames().includes(name) ? reset(name, asked()) : problem(404, "No such group", `there is no group ${name}`);
+    case "POST consumer-groups/offsets:reset": return groupNames().includes(name) ? reset(name, asked()) : problem(404, "No such group", `group ${name} does not exist`);
     case "DELETE consumer-groups": changed.deleted.add(`group ${name}`); return noContent();
     case "DELETE transactions": return noContent();
     case "POST brokers/drain": changed.draining.add(name); return ok({});

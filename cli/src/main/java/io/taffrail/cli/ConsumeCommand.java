@@ -46,11 +46,12 @@ final class ConsumeCommand implements Callable<Integer> {
     @Mixin private Cluster cluster = new Cluster();
     @Mixin private Output output = new Output();
 
-    @Parameters(paramLabel = "TOPIC")
+    @Parameters(paramLabel = "TOPIC", description = "The topic name.")
     private String topic = "";
 
     @Option(
             names = {"-p", "--partition"},
+            paramLabel = "N",
             description = "Read only this partition.")
     private @Nullable Integer partition;
 
@@ -78,6 +79,7 @@ final class ConsumeCommand implements Callable<Integer> {
 
     @Option(
             names = {"-g", "--group"},
+            paramLabel = "GROUP",
             description =
                     "Consume as a member of this group, starting at its committed"
                             + " offsets and committing progress. --offset (start or end) applies"
@@ -86,6 +88,7 @@ final class ConsumeCommand implements Callable<Integer> {
 
     @Option(
             names = {"-n", "--count"},
+            paramLabel = "N",
             description = "Exit after this many records.")
     private long count = Long.MAX_VALUE;
 

@@ -86,7 +86,10 @@ final class GroupCommand {
             name = "describe",
             description = "Show a group's members, offsets and lag.",
             mixinStandardHelpOptions = true)
-    int describe(@Mixin Cluster on, @Mixin Output as, @Parameters(paramLabel = "GROUP") String name)
+    int describe(
+            @Mixin Cluster on,
+            @Mixin Output as,
+            @Parameters(paramLabel = "GROUP", description = "The group id.") String name)
             throws ExecutionException, InterruptedException {
         try (Admin admin = on.admin()) {
             ConsumerGroupDescription group = group(admin, name);
@@ -191,7 +194,8 @@ final class GroupCommand {
     int delete(
             @Mixin Cluster on,
             @Mixin Output as,
-            @Parameters(paramLabel = "GROUP", arity = "1..*") List<String> groups,
+            @Parameters(paramLabel = "GROUP", arity = "1..*", description = "The group ids.")
+                    List<String> groups,
             @Mixin Planned planned)
             throws ExecutionException, InterruptedException {
         boolean dryRun = planned.isDryRun();

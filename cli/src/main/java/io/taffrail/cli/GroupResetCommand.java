@@ -37,7 +37,7 @@ final class GroupResetCommand implements Callable<Integer> {
     @Mixin private Cluster on = new Cluster();
     @Mixin private Output as = new Output();
 
-    @Parameters(paramLabel = "GROUP")
+    @Parameters(paramLabel = "GROUP", description = "The group id.")
     private String group = "";
 
     @Option(

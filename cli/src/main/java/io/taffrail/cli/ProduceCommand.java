@@ -47,14 +47,19 @@ final class ProduceCommand implements Callable<Integer> {
     @Mixin private Cluster cluster = new Cluster();
     @Mixin private Output output = new Output();
 
-    @Parameters(index = "0", paramLabel = "TOPIC")
+    @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic name.")
     private String topic = "";
 
-    @Parameters(index = "1..*", paramLabel = "VALUE", arity = "0..*")
+    @Parameters(
+            index = "1..*",
+            paramLabel = "VALUE",
+            arity = "0..*",
+            description = "A record value, or @FILE for the contents of a file.")
     private List<String> values = List.of();
 
     @Option(
             names = {"-k", "--key"},
+            paramLabel = "KEY",
             description = "The key of every record.")
     private @Nullable String key;
 
@@ -66,6 +71,7 @@ final class ProduceCommand implements Callable<Integer> {
 
     @Option(
             names = {"-p", "--partition"},
+            paramLabel = "N",
             description = "The target partition (default: chosen by key).")
     private @Nullable Integer partition;
 

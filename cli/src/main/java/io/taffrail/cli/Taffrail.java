@@ -39,7 +39,8 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "To run a node, use `taffrail up` (all roles in one process), or `taffrail"
-                    + " controller`, `taffrail broker` or `taffrail gateway` for a single role."
+                    + " controller`, `taffrail broker` or `taffrail gateway` for a single role.",
+            "In a source checkout, `taffrail build` builds it, `taffrail package` creates a package, and `taffrail connect` runs a Kafka Connect worker."
         },
         subcommands = {
             TopicCommand.class,

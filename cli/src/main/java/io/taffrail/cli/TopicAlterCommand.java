@@ -39,11 +39,12 @@ final class TopicAlterCommand implements Callable<Integer> {
     @Mixin private Cluster on = new Cluster();
     @Mixin private Output as = new Output();
 
-    @Parameters(paramLabel = "TOPIC")
+    @Parameters(paramLabel = "TOPIC", description = "The topic name.")
     private String topic = "";
 
     @Option(
             names = {"-p", "--partitions"},
+            paramLabel = "N",
             description = "The new total partition count. It can only increase.")
     private @Nullable Integer partitions;
 

@@ -45,13 +45,16 @@ final class TopicCommand {
     int create(
             @Mixin Cluster on,
             @Mixin Output as,
-            @Parameters(paramLabel = "TOPIC", arity = "1..*") List<String> topics,
+            @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "The topic names.")
+                    List<String> topics,
             @Option(
                             names = {"-p", "--partitions"},
+                            paramLabel = "N",
                             description = "The partition count (default: the cluster's default).")
                     Optional<Integer> partitions,
             @Option(
                             names = {"-r", "--replicas"},
+                            paramLabel = "N",
                             description =
                                     "The replication factor (default: the cluster's default).")
                     Optional<Short> replicas,
@@ -116,7 +119,8 @@ final class TopicCommand {
     int delete(
             @Mixin Cluster on,
             @Mixin Output as,
-            @Parameters(paramLabel = "TOPIC", arity = "1..*") List<String> topics,
+            @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "The topic names.")
+                    List<String> topics,
             @Mixin Planned planned)
             throws ExecutionException, InterruptedException {
         boolean dryRun = planned.isDryRun();

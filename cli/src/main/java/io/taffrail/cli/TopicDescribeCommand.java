@@ -41,7 +41,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
 
     @Mixin private Output as = new Output();
 
-    @Parameters(paramLabel = "TOPIC")
+    @Parameters(paramLabel = "TOPIC", description = "The topic name.")
     private String name = "";
 
     /**

@@ -39,7 +39,7 @@ final class TopicPurgeCommand implements Callable<Integer> {
     @Mixin private Cluster on = new Cluster();
     @Mixin private Output as = new Output();
 
-    @Parameters(paramLabel = "TOPIC")
+    @Parameters(paramLabel = "TOPIC", description = "The topic name.")
     private String topic = "";
 
     @Option(

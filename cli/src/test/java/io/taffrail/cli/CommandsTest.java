@@ -151,6 +151,17 @@ class CommandsTest {
     }
 
     @Test
+    void everyArgumentHasADescriptionAndALabel() {
+        for (Found command : commands("", Taffrail.commandLine())) {
+            assertThat(command.commandLine().getCommandSpec().args())
+                    .filteredOn(each -> !each.hidden() && each.arity().max() > 0)
+                    .as(command.name())
+                    .allMatch(each ->
+                            each.description().length > 0 && !each.paramLabel().startsWith("<"));
+        }
+    }
+
+    @Test
     void theCompletionKnowsCommandsAndOptions() {
         assertThat(Captured.run("completion").output())
                 .contains("_complete_taffrail", "--dry-run", "doctor", "bashcompinit");

@@ -39,6 +39,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--seconds",
+            paramLabel = "SECONDS",
             converter = Seconds.class,
             defaultValue = "10",
             description =
@@ -49,6 +50,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--records",
+            paramLabel = "N",
             defaultValue = "1000000",
             description = "The maximum number of records (default: ${DEFAULT-VALUE}).")
     private long records = 1_000_000;
@@ -69,12 +71,14 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = {"-p", "--partitions"},
+            paramLabel = "N",
             defaultValue = "6",
             description = "The topic's partition count (default: ${DEFAULT-VALUE}).")
     private int partitions = 6;
 
     @Option(
             names = {"-r", "--replicas"},
+            paramLabel = "N",
             description = "The topic's replication factor (default: the cluster's default).")
     private @Nullable Short replicas;
 

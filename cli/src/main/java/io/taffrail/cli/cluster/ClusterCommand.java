@@ -59,36 +59,43 @@ public final class ClusterCommand {
             @Mixin Output as,
             @Option(
                             names = "--controllers",
+                            paramLabel = "N",
                             defaultValue = "3",
                             description = "The number of controllers (default: 3).")
                     int controllers,
             @Option(
                             names = "--brokers",
+                            paramLabel = "N",
                             defaultValue = "3",
                             description = "The number of brokers (default: 3).")
                     int brokers,
             @Option(
                             names = "--gateways",
+                            paramLabel = "N",
                             defaultValue = "2",
                             description = "The number of gateways (default: 2).")
                     int gateways,
             @Option(
                             names = "--kafka-port",
+                            paramLabel = "PORT",
                             defaultValue = "9092",
                             description =
-                                    "The first broker's Kafka port. Each additional"
+                                    "The first broker's Kafka port (default: ${DEFAULT-VALUE}). Each additional"
                                             + " broker, and then each gateway, adds 2.")
                     int kafkaPort,
             @Option(
                             names = "--http-port",
+                            paramLabel = "PORT",
                             defaultValue = "8080",
                             description =
-                                    "The first gateway's HTTP port. Each additional gateway adds 1.")
+                                    "The first gateway's HTTP port (default: ${DEFAULT-VALUE}). Each additional gateway adds 1.")
                     int httpPort,
             @Option(
                             names = "--port-base",
+                            paramLabel = "PORT",
                             defaultValue = "19090",
-                            description = "The start of the port range for internal listeners.")
+                            description =
+                                    "The start of the port range for internal listeners (default: ${DEFAULT-VALUE}).")
                     int portBase)
             throws IOException, InterruptedException {
         var wanted = new Layout(controllers, brokers, gateways, kafkaPort, httpPort, portBase);
@@ -168,7 +175,14 @@ public final class ClusterCommand {
     }
 
     @Command(name = "kill", description = "Kill nodes (SIGKILL).", mixinStandardHelpOptions = true)
-    int kill(@Mixin In in, @Mixin Planned planned, @Parameters(arity = "1..*") List<String> names)
+    int kill(
+            @Mixin In in,
+            @Mixin Planned planned,
+            @Parameters(
+                            arity = "1..*",
+                            paramLabel = "NODE",
+                            description = "Node names, such as broker-2.")
+                    List<String> names)
             throws IOException, InterruptedException {
         return confirm(in, planned, "kill", names) ? signal(in, names, "KILL") : 0;
     }
@@ -177,7 +191,14 @@ public final class ClusterCommand {
             name = "pause",
             description = "Pause nodes (SIGSTOP) to simulate a frozen machine.",
             mixinStandardHelpOptions = true)
-    int pause(@Mixin In in, @Mixin Planned planned, @Parameters(arity = "1..*") List<String> names)
+    int pause(
+            @Mixin In in,
+            @Mixin Planned planned,
+            @Parameters(
+                            arity = "1..*",
+                            paramLabel = "NODE",
+                            description = "Node names, such as broker-2.")
+                    List<String> names)
             throws IOException, InterruptedException {
         return confirm(in, planned, "pause", names) ? signal(in, names, "STOP") : 0;
     }
@@ -186,7 +207,13 @@ public final class ClusterCommand {
             name = "resume",
             description = "Resume paused nodes (SIGCONT).",
             mixinStandardHelpOptions = true)
-    int resume(@Mixin In in, @Parameters(arity = "1..*") List<String> names)
+    int resume(
+            @Mixin In in,
+            @Parameters(
+                            arity = "1..*",
+                            paramLabel = "NODE",
+                            description = "Node names, such as broker-2.")
+                    List<String> names)
             throws IOException, InterruptedException {
         return signal(in, names, "CONT");
     }
@@ -231,7 +258,14 @@ public final class ClusterCommand {
             name = "stop",
             description = "Shut down nodes gracefully (SIGTERM), and wait until they exit.",
             mixinStandardHelpOptions = true)
-    int stop(@Mixin In in, @Mixin Planned planned, @Parameters(arity = "1..*") List<String> names)
+    int stop(
+            @Mixin In in,
+            @Mixin Planned planned,
+            @Parameters(
+                            arity = "1..*",
+                            paramLabel = "NODE",
+                            description = "Node names, such as broker-2.")
+                    List<String> names)
             throws IOException, InterruptedException {
         if (confirm(in, planned, "stop", names)) {
             LocalCluster cluster = LocalCluster.open(in.directory);
@@ -246,7 +280,13 @@ public final class ClusterCommand {
             name = "start",
             description = "Start nodes, and wait until they are ready.",
             mixinStandardHelpOptions = true)
-    int start(@Mixin In in, @Parameters(arity = "1..*") List<String> names)
+    int start(
+            @Mixin In in,
+            @Parameters(
+                            arity = "1..*",
+                            paramLabel = "NODE",
+                            description = "Node names, such as broker-2.")
+                    List<String> names)
             throws IOException, InterruptedException {
         LocalCluster cluster = LocalCluster.open(in.directory);
         cluster.start(names.stream().map(cluster::node).toList(), System.out::println);

@@ -103,7 +103,8 @@ public final class ConnectorCommand {
     int pause(
             @Mixin ConnectClient connect,
             @Mixin Output as,
-            @Parameters(paramLabel = "NAME", arity = "1..*") List<String> names,
+            @Parameters(paramLabel = "NAME", arity = "1..*", description = "The connector names.")
+                    List<String> names,
             @Mixin Planned planned)
             throws InterruptedException {
 
@@ -117,7 +118,8 @@ public final class ConnectorCommand {
     int resume(
             @Mixin ConnectClient connect,
             @Mixin Output as,
-            @Parameters(paramLabel = "NAME", arity = "1..*") List<String> names,
+            @Parameters(paramLabel = "NAME", arity = "1..*", description = "The connector names.")
+                    List<String> names,
             @Mixin Planned planned)
             throws InterruptedException {
 
@@ -133,7 +135,8 @@ public final class ConnectorCommand {
     int stop(
             @Mixin ConnectClient connect,
             @Mixin Output as,
-            @Parameters(paramLabel = "NAME", arity = "1..*") List<String> names,
+            @Parameters(paramLabel = "NAME", arity = "1..*", description = "The connector names.")
+                    List<String> names,
             @Mixin Planned planned)
             throws InterruptedException {
 
@@ -149,7 +152,8 @@ public final class ConnectorCommand {
     int delete(
             @Mixin ConnectClient connect,
             @Mixin Output as,
-            @Parameters(paramLabel = "NAME", arity = "1..*") List<String> names,
+            @Parameters(paramLabel = "NAME", arity = "1..*", description = "The connector names.")
+                    List<String> names,
             @Mixin Planned planned)
             throws InterruptedException {
 

@@ -53,6 +53,7 @@ final class CreateCommand implements Callable<Integer> {
 
     @Option(
             names = "--name",
+            paramLabel = "NAME",
             description = "The connector's name, which overrides the name in the file.")
     private @Nullable String name;
 

@@ -27,7 +27,7 @@ final class DescribeCommand implements Callable<Integer> {
     @Mixin private ConnectClient connect = new ConnectClient();
     @Mixin private Output as = new Output();
 
-    @Parameters(paramLabel = "NAME")
+    @Parameters(paramLabel = "NAME", description = "The connector name.")
     private String name = "";
 
     @Option(names = "--trace", description = "Show the full stack trace of each failure.")

@@ -23,7 +23,7 @@ final class RestartCommand implements Callable<Integer> {
     @Mixin private ConnectClient connect = new ConnectClient();
     @Mixin private Output as = new Output();
 
-    @Parameters(paramLabel = "NAME")
+    @Parameters(paramLabel = "NAME", description = "The connector name.")
     private String name = "";
 
     @Option(names = "--failed", description = "Restart only the failed connector and tasks.")

@@ -79,7 +79,7 @@ public final class BrokerCommand {
     int drain(
             @Mixin Cluster on,
             @Mixin Output as,
-            @Parameters(paramLabel = "BROKER") int id,
+            @Parameters(paramLabel = "BROKER", description = "The broker id.") int id,
             @Option(
                             names = "--end",
                             description =

@@ -39,6 +39,7 @@ public final class EventsCommand implements Callable<Integer> {
 
     @Option(
             names = {"-n", "--count"},
+            paramLabel = "N",
             defaultValue = "20",
             description =
                     "The number of recent events to show, up to 1000 (default: ${DEFAULT-VALUE}).")

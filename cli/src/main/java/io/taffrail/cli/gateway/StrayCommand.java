@@ -55,9 +55,18 @@ public final class StrayCommand {
     int adopt(
             @Mixin Cluster on,
             @Mixin Output as,
-            @Parameters(index = "0", arity = "0..1", paramLabel = "BROKER")
+            @Parameters(
+                            index = "0",
+                            arity = "0..1",
+                            paramLabel = "BROKER",
+                            description = "The broker id.")
                     @Nullable Integer broker,
-            @Parameters(index = "1", arity = "0..1", paramLabel = "PATH") @Nullable String path,
+            @Parameters(
+                            index = "1",
+                            arity = "0..1",
+                            paramLabel = "PATH",
+                            description = "The path that `stray list` shows.")
+                    @Nullable String path,
             @Option(
                             names = "--topic",
                             paramLabel = "TOPIC",
@@ -123,8 +132,13 @@ public final class StrayCommand {
     int remove(
             @Mixin Cluster on,
             @Mixin Output as,
-            @Parameters(index = "0", paramLabel = "BROKER") int broker,
-            @Parameters(index = "1", paramLabel = "PATH") String path,
+            @Parameters(index = "0", paramLabel = "BROKER", description = "The broker id.")
+                    int broker,
+            @Parameters(
+                            index = "1",
+                            paramLabel = "PATH",
+                            description = "The path that `stray list` shows.")
+                    String path,
             @Mixin Planned planned)
             throws InterruptedException {
         boolean dryRun = planned.isDryRun();

@@ -54,6 +54,7 @@ public final class TransactionCommand {
                     @Nullable String id,
             @Option(
                             names = "--topic",
+                            paramLabel = "TOPIC",
                             description =
                                     "List the open transactions in this topic,"
                                             + " including hanging ones that no coordinator"
@@ -195,7 +196,10 @@ public final class TransactionCommand {
             name = "describe",
             description = "Show a transaction's producer, state, age, timeout and partitions.",
             mixinStandardHelpOptions = true)
-    int describe(@Mixin Cluster on, @Mixin Output as, @Parameters(paramLabel = "ID") String id)
+    int describe(
+            @Mixin Cluster on,
+            @Mixin Output as,
+            @Parameters(paramLabel = "ID", description = "The transactional id.") String id)
             throws InterruptedException {
         GatewayClient gateway = on.gateway();
         JsonNode found = gateway.get(pathOf(gateway, id));
@@ -246,14 +250,22 @@ public final class TransactionCommand {
     int abort(
             @Mixin Cluster on,
             @Mixin Output as,
-            @Parameters(paramLabel = "ID", arity = "0..1") @Nullable String id,
-            @Option(names = "--topic", description = "The topic of a hanging transaction.")
+            @Parameters(paramLabel = "ID", arity = "0..1", description = "The transactional id.")
+                    @Nullable String id,
+            @Option(
+                            names = "--topic",
+                            paramLabel = "TOPIC",
+                            description = "The topic of a hanging transaction.")
                     @Nullable String topic,
             @Option(
                             names = {"-p", "--partition"},
+                            paramLabel = "N",
                             description = "The partition of a hanging transaction.")
                     @Nullable Integer partition,
-            @Option(names = "--producer", description = "The producer id of a hanging transaction.")
+            @Option(
+                            names = "--producer",
+                            paramLabel = "ID",
+                            description = "The producer id of a hanging transaction.")
                     @Nullable Long producer,
             @Mixin Planned planned)
             throws InterruptedException {

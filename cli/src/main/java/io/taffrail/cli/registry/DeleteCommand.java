@@ -30,7 +30,7 @@ final class DeleteCommand implements Callable<Integer> {
     private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
 
-    @Parameters(paramLabel = "SUBJECT")
+    @Parameters(paramLabel = "SUBJECT", description = "The subject name.")
     private String subject = "";
 
     @Option(

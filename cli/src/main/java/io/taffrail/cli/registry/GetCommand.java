@@ -22,7 +22,7 @@ final class GetCommand implements Callable<Integer> {
     private final GatewayClient gateway = on.gateway();
     @Mixin private Output as = new Output();
 
-    @Parameters(paramLabel = "SUBJECT", arity = "0..1")
+    @Parameters(paramLabel = "SUBJECT", arity = "0..1", description = "The subject name.")
     private @Nullable String subject;
 
     @Option(

@@ -172,7 +172,7 @@ public final class SchemaCommand {
     int infer(
             @Mixin Cluster on,
             @Mixin Output as,
-            @Parameters(paramLabel = "TOPIC") String topic,
+            @Parameters(paramLabel = "TOPIC", description = "The topic name.") String topic,
             @Option(
                             names = "--type",
                             paramLabel = "avro|json",

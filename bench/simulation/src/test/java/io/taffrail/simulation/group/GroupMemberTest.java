@@ -40,7 +40,7 @@ class GroupMemberTest implements GroupCalls, GroupMember.Listener {
         heartbeats.add(heartbeat);
         if (isGroupGone.test(heartbeat)) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(Rejection.GROUP_ID_NOT_FOUND, "there is no group billing"));
+                    Answer.refused(Rejection.GROUP_ID_NOT_FOUND, "group billing does not exist"));
         }
         boolean isTold = heartbeat.owned() != null || !told.equals(assigned);
         told = assigned;

@@ -69,7 +69,7 @@ class ChangingTopicTest {
 
             gateway.cluster().deleteTopic(topic).join();
             upload.send(record.formatted(0) + "\n");
-            assertThat(upload.nextReport()).contains("there is no topic " + topic);
+            assertThat(upload.nextReport()).contains("topic " + topic + " does not exist");
         }
     }
 

@@ -478,7 +478,7 @@ class TableDoorTest {
                 "/topics/plain/sse?from=table | 422 | cleanup.policy=compact",
                 "/topics/plain/sse?from=table&group=g | 400 | omit either group",
                 "/topics/plain/records?from=table | 400 | /table",
-                "/topics/nowhere/table/a | 404 | there is no topic"
+                "/topics/nowhere/table/a | 404 | topic nowhere does not exist"
             })
     void whatIsNoTableIsRefusedWithTheRemedy(String path, int status, String remedy)
             throws Exception {

@@ -173,7 +173,7 @@ class GroupSocketTest {
                     "{\"type\":\"subscribe\",\"id\":\"s\",\"topics\":[\"both\"],\"group\":\"g\",\"partitions\":[0]}");
             assertThat(probe.hear("error")).contains("the group assigns the partitions");
             probe.say("{\"type\":\"ack\",\"id\":\"none\",\"offsets\":[]}");
-            assertThat(probe.hear("error")).contains("there is no subscription");
+            assertThat(probe.hear("error")).contains("subscription", "does not exist");
         }
     }
 

@@ -35,9 +35,9 @@ public interface ClusterMetadata {
                 yield topic == null
                         ? Answer.refused(
                                 Rejection.UNKNOWN_TOPIC_OR_PARTITION,
-                                "there is no topic "
+                                "topic "
                                         + name
-                                        + ": create it, or list the topics at /topics")
+                                        + " does not exist: create it, or list the topics at /topics")
                         : Answer.of(topic);
             }
         };

@@ -54,9 +54,9 @@ public sealed interface StartPosition {
         StartPosition position = parseOrNull(text, nowMs);
         if (position == null) {
             throw new IllegalArgumentException(
-                    "invalid from '"
+                    "invalid start position '"
                             + text
-                            + "': use earliest, latest, table, -100 (the last 100 records), a time such as 2026-11-20T10:00:00Z or epoch milliseconds, a duration such as 10m, or a resume token.");
+                            + "' in from: use earliest, latest, table, -100 (the last 100 records), a time such as 2026-11-20T10:00:00Z or epoch milliseconds, a duration such as 10m, or a resume token.");
         }
         return position;
     }

@@ -48,7 +48,7 @@ final class GroupLookup {
                                     CompletableFuture.completedFuture(
                                             Answer.refused(
                                                     Rejection.GROUP_ID_NOT_FOUND,
-                                                    "there is no group " + name));
+                                                    "group " + name + " does not exist"));
                         });
     }
 

@@ -48,7 +48,7 @@ final class TopicLookup {
             return CompletableFuture.completedFuture(
                     Answer.refused(
                             Rejection.UNKNOWN_TOPIC_OR_PARTITION,
-                            "there is no topic " + name + ": list them at /ui/v1/topics"));
+                            "topic " + name + " does not exist: list the topics at /ui/v1/topics"));
         }
         GroupSnapshot snapshot =
                 groups == null ? new GroupSnapshot(Map.of(), List.of(), Map.of(), 0) : groups;

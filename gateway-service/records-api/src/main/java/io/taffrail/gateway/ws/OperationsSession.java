@@ -366,7 +366,8 @@ final class OperationsSession implements Session {
     }
 
     private static JsonBytes unknown(String id) {
-        return ServerFrames.error(id, Problem.notFound("there is no subscription \"" + id + "\""));
+        return ServerFrames.error(
+                id, Problem.notFound("subscription \"" + id + "\" does not exist"));
     }
 
     private void send(JsonBytes frame) {

@@ -177,7 +177,7 @@ class LiveSocketTest {
                                     "{\"op\":\"subscribe\",\"id\":\"x\",\"channel\":\"topic\"}",
                                     "name is missing",
                                     "{\"op\":\"subscribe\",\"id\":\"x\",\"channel\":\"topic\",\"params\":{\"name\":\"nowhere\"}}",
-                                    "there is no topic nowhere")
+                                    "topic nowhere does not exist")
                             .entrySet()) {
                 probe.say(wrong.getKey());
                 assertThat(hear(probe, "error").at("/problem/detail").asString())

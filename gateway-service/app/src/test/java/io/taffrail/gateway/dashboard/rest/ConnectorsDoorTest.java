@@ -123,7 +123,7 @@ class ConnectorsDoorTest {
                         refused -> assertThat(refused.statusCode()).isEqualTo(404),
                         refused -> assertThat(refused.body()).contains("Unknown connector other"));
         assertThat(send("POST", "/ui/v1/connectors/2?connector=orders&change=PAUSE").body())
-                .contains("there is no Connect cluster 2");
+                .contains("Connect cluster 2 does not exist");
     }
 
     /** The Compose file passes the variable on, whether it is set or not. */

@@ -243,7 +243,7 @@ class DashboardDoorTest {
         assertThat(missing.statusCode()).isEqualTo(404);
         assertThat(missing.headers().firstValue("Content-Type"))
                 .contains("application/problem+json");
-        assertThat(missing.body()).contains("there is no topic nowhere");
+        assertThat(missing.body()).contains("topic nowhere does not exist");
         for (var wrong :
                 Map.of(
                                 "topics?sort=color",

@@ -152,7 +152,7 @@ class SampleDoorTest {
         assertThat(send("/ui/v1/topics/nowhere/keys"))
                 .satisfies(answer -> {
                     assertThat(answer.statusCode()).isEqualTo(404);
-                    assertThat(answer.body()).contains("there is no topic nowhere");
+                    assertThat(answer.body()).contains("topic nowhere does not exist");
                 });
         assertThat(send("/ui/v1/topics/bare/keys?records=10001"))
                 .satisfies(answer -> {

@@ -86,7 +86,7 @@ final class GroupAnswers {
         }
         if (group.groupState().equals(DEAD)) {
             return Answer.refused(
-                    Rejection.GROUP_ID_NOT_FOUND, "there is no group " + group.groupId());
+                    Rejection.GROUP_ID_NOT_FOUND, "group " + group.groupId() + " does not exist");
         }
         List<Member> members = new ArrayList<>();
         for (var member : group.members()) {

@@ -40,7 +40,7 @@ final class Leaders {
         }
         if (topic == null || partition == null) {
             return Answer.refused(
-                    Rejection.UNKNOWN_TOPIC_OR_PARTITION, "there is no partition " + key);
+                    Rejection.UNKNOWN_TOPIC_OR_PARTITION, "partition " + key + " does not exist");
         }
         NodeImage node = partition.hasLeader() ? now.node(partition.leader()) : null;
         Endpoint endpoint = node == null ? null : Listeners.kafkaEndpoint(node);

@@ -147,7 +147,7 @@ final class WireBrokerProbe implements BrokerProbe {
             return CompletableFuture.completedFuture(
                     Answer.refused(
                             Rejection.UNKNOWN_TOPIC_OR_PARTITION,
-                            "there is no partition " + partition));
+                            "partition " + partition + " does not exist"));
         }
         int leader = topic.partitions().get(partition.partition()).leader();
         NodeAddress address = addressOf(leader);

@@ -97,8 +97,7 @@ final class WireGroupDirectory implements GroupDirectory {
         if (!coordinators.areNeeded()) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.GROUP_ID_NOT_FOUND,
-                            "there is no group " + group + ": no groups exist yet"));
+                            Rejection.GROUP_ID_NOT_FOUND, "group " + group + " does not exist"));
         }
         return coordinators
                 .ask(

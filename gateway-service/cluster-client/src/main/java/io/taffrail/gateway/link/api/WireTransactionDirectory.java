@@ -124,9 +124,7 @@ final class WireTransactionDirectory implements TransactionDirectory {
                         id,
                         Answer.refused(
                                 Rejection.TRANSACTIONAL_ID_NOT_FOUND,
-                                "there is no transactional id "
-                                        + id
-                                        + ": no transactional ids exist yet"));
+                                "transactional id " + id + " does not exist"));
             } else if (gateway == null) {
                 answers.put(id, Answer.refused(Rejection.COORDINATOR_NOT_AVAILABLE, silence(id)));
             } else {

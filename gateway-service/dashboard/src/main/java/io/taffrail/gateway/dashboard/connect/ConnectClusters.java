@@ -112,9 +112,9 @@ public final class ConnectClusters implements AutoCloseable {
         if (cluster < 0 || cluster >= addresses.size()) {
             throw new ProblemException(
                     Problem.notFound(
-                            "there is no Connect cluster "
+                            "Connect cluster "
                                     + cluster
-                                    + ": taffrail.gateway.connect-url lists "
+                                    + " does not exist: taffrail.gateway.connect-url lists "
                                     + addresses.size()));
         }
         ConnectAddress address = addresses.get(cluster);

@@ -71,7 +71,7 @@ public final class NewestRecords {
         if (image == null) {
             return Answer.refused(
                     Rejection.UNKNOWN_TOPIC_OR_PARTITION,
-                    "there is no topic " + topic + ": list them at /ui/v1/topics");
+                    "topic " + topic + " does not exist: list the topics at /ui/v1/topics");
         }
         if (!places.tryAcquire()) {
             return Answer.refused(

@@ -65,7 +65,7 @@ public final class VolumeCounter {
             return CompletableFuture.completedFuture(
                     Answer.refused(
                             Rejection.UNKNOWN_TOPIC_OR_PARTITION,
-                            "there is no topic " + name + ": list them at /ui/v1/topics"));
+                            "topic " + name + " does not exist: list the topics at /ui/v1/topics"));
         }
         List<TopicPartition> partitions =
                 topic.partitions().stream()

@@ -239,7 +239,7 @@ final class ConsumerEndpoint {
                                 40401,
                                 "unknown-topic",
                                 "Topic not found",
-                                "there is no topic " + partition.topic(),
+                                "topic " + partition.topic() + " does not exist",
                                 false));
             }
             if (topic.partition(partition.partition()) == null) {

@@ -60,7 +60,8 @@ final class GroupDirectory {
         String groupId = delete.groupId();
         Group group = groups.find(groupId);
         if (group == null) {
-            turn.refuse(reply, Rejection.GROUP_ID_NOT_FOUND, "there is no group " + groupId);
+            turn.refuse(
+                    reply, Rejection.GROUP_ID_NOT_FOUND, "group " + groupId + " does not exist");
             return;
         }
         Membership membership = group.membership();

@@ -41,7 +41,8 @@ final class CommitChecks {
         }
         return group == null
                 ? new Rejected(
-                        commit.whenUnknown(), "there is no group " + commit.groupId() + ": join it")
+                        commit.whenUnknown(),
+                        "group " + commit.groupId() + " does not exist: join it")
                 : new Rejected(
                         Rejection.UNKNOWN_MEMBER_ID,
                         "group "

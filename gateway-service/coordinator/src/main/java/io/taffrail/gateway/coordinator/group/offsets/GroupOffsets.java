@@ -132,7 +132,9 @@ public final class GroupOffsets {
         Group group = groups.find(delete.groupId());
         if (group == null) {
             turn.refuse(
-                    reply, Rejection.GROUP_ID_NOT_FOUND, "there is no group " + delete.groupId());
+                    reply,
+                    Rejection.GROUP_ID_NOT_FOUND,
+                    "group " + delete.groupId() + " does not exist");
             return;
         }
         Membership membership = group.membership();
