@@ -66,9 +66,10 @@ final class Crowd implements AutoCloseable {
                 }
                 case NEVER_READS -> send(connect(port), request, requests);
                 case COMPLETES -> {
-                    var in =
-                            new DataInputStream(
-                                    send(connect(port), request, requests).getInputStream());
+                    Socket socket = connect(port);
+                    // A throttled client has responses to read long before it can finish writing.
+                    Thread.startVirtualThread(() -> send(socket, request, requests));
+                    var in = new DataInputStream(socket.getInputStream());
                     for (int i = 0; i < requests; i++) {
                         in.skipNBytes(in.readInt());
                         responses.incrementAndGet();
@@ -80,11 +81,14 @@ final class Crowd implements AutoCloseable {
         }
     }
 
-    private static Socket send(Socket socket, byte[] request, int requests) throws IOException {
-        for (int i = 0; i < requests; i++) {
-            socket.getOutputStream().write(request);
+    private static void send(Socket socket, byte[] request, int requests) {
+        try {
+            for (int i = 0; i < requests; i++) {
+                socket.getOutputStream().write(request);
+            }
+        } catch (IOException disconnected) {
+            // As in run.
         }
-        return socket;
     }
 
     private Socket connect(int port) throws IOException {
