@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -30,6 +31,7 @@ final class Crowd implements AutoCloseable {
     private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
     private final AtomicInteger responses = new AtomicInteger();
     private volatile boolean isClosed;
+    private boolean resets;
 
     Crowd(int port, byte[] request, int clients, int requestsEach, Manner manner) {
         for (int i = 0; i < clients; i++) {
@@ -104,6 +106,15 @@ final class Crowd implements AutoCloseable {
         return socket;
     }
 
+    /**
+     * Closes with a reset. An ordinary close waits in the client's kernel behind the requests that
+     * a throttled connection has not read, so the broker would not see it for minutes.
+     */
+    Crowd resettingIf(boolean isThrottled) {
+        resets = isThrottled;
+        return this;
+    }
+
     int responses() {
         return responses.get();
     }
@@ -112,6 +123,11 @@ final class Crowd implements AutoCloseable {
     public void close() throws IOException {
         isClosed = true;
         for (Socket socket : sockets) {
+            try {
+                socket.setSoLinger(resets, 0);
+            } catch (SocketException closed) {
+                // Its client has finished.
+            }
             socket.close();
         }
     }

@@ -161,11 +161,12 @@ class OverloadTest {
                 "  %d producers '%s' of %d x %d bytes, gzip %s, acks %d: %s%n",
                 clients, clientId, requests, bytes, isGzip, request.acks(), manner);
         return new Crowd(
-                cluster.brokerPort(broker),
-                Crowd.frame(request, 7, clientId),
-                clients,
-                requests,
-                manner);
+                        cluster.brokerPort(broker),
+                        Crowd.frame(request, 7, clientId),
+                        clients,
+                        requests,
+                        manner)
+                .resettingIf(clientId.equals("limited"));
     }
 
     private static Crowd consumers(Random random, String topic, int broker) {
