@@ -84,18 +84,22 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
   };
   process.on("exit", () => producers.forEach((kcat) => kcat.kill("SIGKILL")));
 
+  // Each producer has a topic, named after its id.
   const hangingProducers = new Map();
-  const hangingAt = (name) => read(`${topic(name)}/partitions/0/transactions`, ({ data }) => data.map((each) => each.start_offset));
-  const hang = async (name, sequence) => {
-    if (sequence === 0) {
-      hangingProducers.set(name, 7_000_000 + hangingProducers.size);
-      // The dashboard checks the partitions that groups read.
-      await api("POST", "/transactions", { records: [{ topic: name, value: 1 }], offsets: { [name]: [{ topic: name, partition: 0, offset: 0 }] } });
-    }
-    const result = await (await fetch(`${hanging}/${name}/${hangingProducers.get(name)}/${sequence}`, { method: "POST" })).text();
-    await until(`a hanging transaction (${result})`, async () => (await hangingAt(name)).length > 0);
+  const hangingIn = (id) => `${topic(id)}/partitions/0/transactions`;
+  const hangingAt = (id) => read(hangingIn(id), ({ data }) => data.map((each) => each.start_offset));
+  const hang = async (id, sequence) => {
+    const result = await (await fetch(`${hanging}/${id}/${id}/${sequence}`, { method: "POST" })).text();
+    await until(`a hanging transaction (${result})`, async () => (await hangingAt(id)).length > 0);
   };
-  const abortHanging = (name) => api("DELETE", `${topic(name)}/partitions/0/transactions/${hangingProducers.get(name)}`);
+  const abortHanging = (id) => api("DELETE", `${hangingIn(id)}/${id}`);
+  // The dashboard lists them after 30 seconds, and only in partitions that groups read.
+  const unusedProducers = ["7000001", "7000002", "7000003"];
+  for (const id of unusedProducers) {
+    await createTopic(id);
+    await api("POST", "/transactions", { records: [{ topic: id, value: 1 }], offsets: { [id]: [{ topic: id, partition: 0, offset: 0 }] } });
+    await hang(id, 0);
+  }
 
   const schema = (...fields) => JSON.stringify({ type: "record", name: "R", fields });
   const register = (name, ...fields) => api("POST", `/subjects/${name}/versions`, { schema: schema(...fields) });
@@ -180,14 +184,6 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
     "Delete group": { ...ofGroup, open: () => press("Delete") },
     "Reset offsets": { ...ofGroup, open: () => press("Reset offsets") },
     "Abort transaction": { create: begin, path: () => "/transactions", open: (name) => press(`Abort ${name}`), state: (name) => read(`${CLUSTER}/transactions/${name}`, (each) => [each.state, each.producer_epoch]), change: (name) => end(name).then(() => begin(name)), remove: end },
-    "Abort hanging transaction": {
-      create: (name) => createTopic(name).then(() => hang(name, 0)),
-      path: () => "/transactions",
-      open: (name) => press(`Abort of producer ${hangingProducers.get(name)}`),
-      state: hangingAt,
-      change: (name) => abortHanging(name).then(() => hang(name, 1)),
-      remove: abortHanging,
-    },
     "Delete schemas": { ...ofSubject, open: () => press("Delete"), change: (name) => register(name, { name: "a", type: "int", default: 0 }), remove: (name) => api("DELETE", `/subjects/${name}`) },
     "Change compatibility": {
       ...ofSubject,
@@ -235,6 +231,14 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
     "Remove group member": { ...ofUserGroup, create: (name) => member("PUT", name), open: (name) => press(`Remove member ${name}`), remove: (name) => member("DELETE", name) },
     "Set quota": { ...ofQuota, open: (name) => press("Set quota").then(() => dialog.getByLabel(/^User/).fill(name)).then(() => dialog.getByLabel(/^Limit/).fill("3000")) },
     "Remove quota": { ...ofQuota, open: (name) => press(`Remove producer_byte_rate of user ${name}`) },
+    "Abort hanging transaction": {
+      create: (name) => hangingProducers.set(name, unusedProducers.pop()) && until("the listing", async () => JSON.stringify(await read("/ui/v1/transactions")).includes(`"${hangingProducers.get(name)}"`)),
+      path: () => "/transactions",
+      open: (name) => press(`Abort of producer ${hangingProducers.get(name)}`),
+      state: (name) => hangingAt(hangingProducers.get(name)),
+      change: (name) => abortHanging(hangingProducers.get(name)).then(() => hang(hangingProducers.get(name), 1)),
+      remove: (name) => abortHanging(hangingProducers.get(name)),
+    },
     "Pause connector": {
       create: (name) => connectors.set(name, "RUNNING") && until("the connector", async () => JSON.stringify(await read("/ui/v1/connectors")).includes(name)),
       path: (name) => `/connectors?cluster=0&connector=${name}`,

@@ -3,7 +3,7 @@
 //   node dev/dialogs.mjs --url URL --kafka HOST:PORT --connect-port PORT --hanging URL [--export TOPIC --again TOPIC] [--only words]
 // Needs kcat and a disposable cluster: two brokers, an authorizer with ANONYMOUS as a super user, and
 // taffrail.gateway.connect-url=http://127.0.0.1:PORT, where this script acts as the worker.
-// --hanging is the server of HangingTransactions.java. Prints ✓ or ✕ for each check.
+// --hanging is the server of HangingProducers.java. Prints ✓ or ✕ for each check.
 import { readFileSync } from "node:fs";
 import { chromium } from "playwright-core";
 import { confirmations, until } from "./confirmations.mjs";

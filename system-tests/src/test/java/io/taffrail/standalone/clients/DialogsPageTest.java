@@ -92,7 +92,7 @@ class DialogsPageTest {
         int connectPort = FreePorts.next();
         try (var services =
                         new ServicesInProcess(directory, settings("controller.broker-defaults"));
-                var hanging = new HangingTransactions(services)) {
+                var hanging = new HangingProducers(services)) {
             services.broker(settings("broker.kafka"))
                     .broker(settings("broker.kafka"))
                     .gateway(

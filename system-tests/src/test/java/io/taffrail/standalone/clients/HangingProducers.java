@@ -23,14 +23,14 @@ import java.util.concurrent.CompletableFuture;
  * client can, because brokers verify each transaction with its coordinator. The topic has one
  * replica.
  */
-final class HangingTransactions implements AutoCloseable {
+final class HangingProducers implements AutoCloseable {
 
-    private static final long AGE_MS = 60_000;
+    private static final long TIMEOUT_NS = 30_000_000_000L;
 
     private final ServicesInProcess services;
     private final HttpServer server;
 
-    HangingTransactions(ServicesInProcess services) throws IOException {
+    HangingProducers(ServicesInProcess services) throws IOException {
         this.services = services;
         server =
                 HttpServer.create(
@@ -55,13 +55,13 @@ final class HangingTransactions implements AutoCloseable {
         var batch = new BatchWriter(Compression.NONE, 1_000);
         batch.producer(Long.parseLong(path[2]), (short) 0, Integer.parseInt(path[3]))
                 .transactional();
-        batch.append(System.currentTimeMillis() - AGE_MS, null, new byte[1], List.of());
+        batch.append(System.currentTimeMillis(), null, new byte[1], List.of());
         var result = new CompletableFuture<AppendResult>();
         partition.append(
                 new PendingAppend(
                         new AppendRequest(batch.build(), AppendOrigin.CONFIRMED_CLIENT),
                         Acks.ALL,
-                        System.nanoTime() + AGE_MS * 1_000_000,
+                        System.nanoTime() + TIMEOUT_NS,
                         () -> {},
                         result::complete));
         byte[] body = result.join().toString().getBytes(UTF_8);
