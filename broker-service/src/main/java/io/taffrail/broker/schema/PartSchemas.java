@@ -1,16 +1,20 @@
 package io.taffrail.broker.schema;
 
 import io.taffrail.broker.storage.RecordCheck.Verdict;
+import io.taffrail.protocol.records.BatchReader;
+import io.taffrail.protocol.records.LastHeader;
 import io.taffrail.schema.RecordId;
 import io.taffrail.schema.RegistryImage;
-import java.nio.ByteBuffer;
+import io.taffrail.schema.SchemaHeader;
+import io.taffrail.schema.Subject;
 import java.util.Arrays;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the keys or the values of a topic's records by the ids at their beginnings. Any thread
- * asks; an id that was found once is found again without a look into the registry.
+ * Judges the keys or the values of a topic's records by their schema ids. Any thread asks; an id
+ * that was found once is found again without a look into the registry.
  */
 final class PartSchemas {
 
@@ -40,18 +44,33 @@ final class PartSchemas {
         this.rule = rule;
     }
 
-    /**
-     * @param length -1 for null, which stands for a deletion, or for no key
-     */
-    Verdict judge(ByteBuffer bytes, int position, int length) {
-        if (length < 0) {
+    /** A null key or value needs no schema. */
+    Verdict judge(BatchReader record) {
+        if ((rule.isKey() ? record.keyLength() : record.valueLength()) < 0) {
             return Verdict.FITS;
         }
-        int id = RecordId.of(bytes, position, position + length);
+        SchemaHeader header = header(record);
+        UUID guid = header == null ? null : header.guid();
+        if (guid != null) {
+            Integer id = registry.get().idOf(Subject.DEFAULT_CONTEXT, guid);
+            return id != null && isAllowed(id) ? Verdict.FITS : Verdict.UNKNOWN;
+        }
+        int id = header == null ? prefixId(record) : header.id();
         if (id == RecordId.NONE) {
             return Verdict.MISFIT;
         }
         return isAllowed(id) ? Verdict.FITS : Verdict.UNKNOWN;
+    }
+
+    /** A header takes precedence over a prefix, as it does for deserializers. */
+    private @Nullable SchemaHeader header(BatchReader record) {
+        return SchemaHeader.parse(LastHeader.of(record, SchemaHeader.nameBytes(rule.isKey())));
+    }
+
+    private int prefixId(BatchReader record) {
+        int position = rule.isKey() ? record.keyPosition() : record.valuePosition();
+        int length = rule.isKey() ? record.keyLength() : record.valueLength();
+        return RecordId.of(record.window(), position, position + length);
     }
 
     private boolean isAllowed(int id) {
@@ -71,18 +90,22 @@ final class PartSchemas {
     }
 
     /** What is wrong, as the end of a sentence about the record; null when nothing is. */
-    @Nullable String objection(ByteBuffer bytes, int position, int length) {
+    @Nullable String objection(BatchReader record) {
+        SchemaHeader header = header(record);
         String part = rule.isKey() ? "key" : "value";
-        return switch (judge(bytes, position, length)) {
+        return switch (judge(record)) {
             case FITS -> null;
             case MISFIT ->
                     ("has a %s that does not start with a zero magic byte and a schema id: use a Schema Registry"
                                     + " serializer, or set confluent.%s.schema.validation=false on the topic")
                             .formatted(part, part);
             case UNKNOWN ->
-                    ("has schema id %d in its %s, which is not registered under %s: register the schema there"
+                    ("has schema %s in its %s, which is not registered under %s: register the schema there"
                                     + " first, or produce with a registered schema")
-                            .formatted(RecordId.of(bytes, position, position + length), part, rule);
+                            .formatted(
+                                    header == null ? "id " + prefixId(record) : header.label(),
+                                    part,
+                                    rule);
         };
     }
 }

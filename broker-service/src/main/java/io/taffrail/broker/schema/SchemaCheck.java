@@ -15,32 +15,21 @@ record SchemaCheck(@Nullable PartSchemas keys, @Nullable PartSchemas values)
 
     @Override
     public Verdict judge(BatchReader record) {
-        Verdict ofKey =
-                keys == null
-                        ? Verdict.FITS
-                        : keys.judge(record.window(), record.keyPosition(), record.keyLength());
+        Verdict ofKey = keys == null ? Verdict.FITS : keys.judge(record);
         if (values == null || ofKey == Verdict.MISFIT) {
             return ofKey;
         }
-        Verdict ofValue =
-                values.judge(record.window(), record.valuePosition(), record.valueLength());
+        Verdict ofValue = values.judge(record);
         return ofValue == Verdict.FITS ? ofKey : ofValue;
     }
 
     @Override
     public String objection(BatchReader record) {
-        String ofKey =
-                keys == null
-                        ? null
-                        : keys.objection(record.window(), record.keyPosition(), record.keyLength());
+        String ofKey = keys == null ? null : keys.objection(record);
         if (ofKey != null) {
             return ofKey;
         }
-        String ofValue =
-                values == null
-                        ? null
-                        : values.objection(
-                                record.window(), record.valuePosition(), record.valueLength());
+        String ofValue = values == null ? null : values.objection(record);
         return ofValue == null ? "has a schema that was only just registered: retry" : ofValue;
     }
 }

@@ -16,7 +16,7 @@ public interface RecordCheck {
         MISFIT
     }
 
-    /** Judges the record that the reader is at. Called for each record, so it allocates nothing. */
+    /** Judges the record that the reader is at. Called for each record. */
     Verdict judge(BatchReader record);
 
     /** Why that record does not fit, as the end of a sentence about it. */

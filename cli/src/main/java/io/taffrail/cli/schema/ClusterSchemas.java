@@ -2,6 +2,10 @@ package io.taffrail.cli.schema;
 
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.schema.Affinity;
+import io.taffrail.schema.RecordId;
+import io.taffrail.schema.RecordName;
+import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.InvalidSchema;
 import io.taffrail.schema.format.ParsedSchema;
@@ -10,6 +14,7 @@ import io.taffrail.schema.format.SchemaSource;
 import io.taffrail.schema.format.SchemaSource.NamedText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -26,7 +32,11 @@ public final class ClusterSchemas {
 
     private final Cluster cluster;
     private final Map<Integer, Optional<ParsedSchema>> byId = new HashMap<>();
+    private final Map<UUID, Optional<ParsedSchema>> byGuid = new HashMap<>();
+    private final Map<Use, Affinity> affinities = new HashMap<>();
     private boolean isWarned;
+
+    private record Use(String topic, boolean isKey, int id) {}
 
     /** A schema and the id that its records begin with. */
     public record Numbered(int id, ParsedSchema schema) {}
@@ -37,15 +47,67 @@ public final class ClusterSchemas {
 
     /** The schema with that id. Empty if there is none, or the cluster has no known gateway. */
     public Optional<ParsedSchema> byId(int id) {
-        if (cluster.findGateway().isEmpty()) {
-            if (!isWarned) {
-                isWarned = true;
-                System.err.println(
-                        "taffrail: Records with a schema id are not decoded, because no gateway was found. Specify one with --http.");
-            }
+        return hasGateway()
+                ? byId.computeIfAbsent(id, _ -> find("/schemas/ids/" + id).map(this::parse))
+                : Optional.empty();
+    }
+
+    /** The schema that a record header names. */
+    public Optional<ParsedSchema> byHeader(SchemaHeader header) {
+        UUID guid = header.guid();
+        if (guid == null) {
+            return byId(header.id());
+        }
+        return hasGateway()
+                ? byGuid.computeIfAbsent(guid, _ -> find("/schemas/guids/" + guid).map(this::parse))
+                : Optional.empty();
+    }
+
+    /** The schema whose id the key or value starts with, if it is related to the topic. */
+    public Optional<ParsedSchema> byPrefix(String topic, boolean isKey, byte[] data) {
+        int id = RecordId.of(data, 0, data.length);
+        if (id == RecordId.NONE) {
             return Optional.empty();
         }
-        return byId.computeIfAbsent(id, _ -> find("/schemas/ids/" + id).map(this::parse));
+        return byId(id).filter(schema ->
+                affinities
+                        .computeIfAbsent(new Use(topic, isKey, id), use -> affinity(use, schema))
+                        .allows(data.length));
+    }
+
+    private Affinity affinity(Use use, ParsedSchema schema) {
+        List<String> subjects = new ArrayList<>();
+        find("/schemas/ids/" + use.id() + "/subjects?deleted=true")
+                .ifPresent(list -> list.forEach(name -> subjects.add(name.asString(""))));
+        String own = Affinity.subject(use.topic(), use.isKey());
+        if (subjects.contains(own)) {
+            return Affinity.TOPIC;
+        }
+        String alias =
+                find("/config/" + encoded(own))
+                        .map(config -> config.path("alias").asString(""))
+                        .orElse(null);
+        return subjects.stream()
+                .map(subject ->
+                        Affinity.of(
+                                subject,
+                                use.topic(),
+                                use.isKey(),
+                                alias,
+                                name -> RecordName.isOf(schema.type(), schema.text(), name)))
+                .reduce(Affinity::max)
+                // The registry omits subjects that the user may not describe, such as record names.
+                .orElse(Affinity.POSSIBLE);
+    }
+
+    private boolean hasGateway() {
+        boolean isFound = cluster.findGateway().isPresent();
+        if (!isFound && !isWarned) {
+            isWarned = true;
+            System.err.println(
+                    "taffrail: Records with a schema id are not decoded, because no gateway was found. Specify one with --http.");
+        }
+        return isFound;
     }
 
     /** The names of all subjects that begin so. */

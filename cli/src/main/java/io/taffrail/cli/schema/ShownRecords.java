@@ -1,11 +1,13 @@
 package io.taffrail.cli.schema;
 
 import io.taffrail.schema.RecordId;
+import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.format.Misfit;
 import io.taffrail.schema.format.ParsedSchema;
 import io.taffrail.schema.format.RecordCodec.Unions;
 import java.nio.charset.StandardCharsets;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -14,8 +16,8 @@ public record ShownRecords(ClusterSchemas schemas) {
 
     /** The record as it is to be shown; all but its key and value is that of the stored one. */
     public ConsumerRecord<byte[], byte[]> show(ConsumerRecord<byte[], byte[]> stored) {
-        byte[] key = show(stored.key());
-        byte[] value = show(stored.value());
+        byte[] key = show(stored, true);
+        byte[] value = show(stored, false);
         return key == stored.key() && value == stored.value()
                 ? stored
                 : new ConsumerRecord<>(
@@ -32,16 +34,26 @@ public record ShownRecords(ClusterSchemas schemas) {
                         stored.leaderEpoch());
     }
 
-    private byte @Nullable [] show(byte @Nullable [] data) {
-        int id = data == null ? RecordId.NONE : RecordId.of(data, 0, data.length);
-        ParsedSchema schema = id == RecordId.NONE ? null : schemas.byId(id).orElse(null);
-        if (data == null || schema == null) {
+    private byte @Nullable [] show(ConsumerRecord<byte[], byte[]> record, boolean isKey) {
+        byte[] data = isKey ? record.key() : record.value();
+        if (data == null) {
+            return null;
+        }
+        Header last = record.headers().lastHeader(SchemaHeader.name(isKey));
+        SchemaHeader header = last == null ? null : SchemaHeader.parse(last.value());
+        ParsedSchema schema =
+                (header == null
+                                ? schemas.byPrefix(record.topic(), isKey, data)
+                                : schemas.byHeader(header))
+                        .orElse(null);
+        if (schema == null) {
             return data;
         }
+        byte[] payload = header == null ? data : header.payload(data, 0, data.length);
+        int from = header == null ? RecordId.SIZE_BYTES : 0;
         try {
-            byte[] json =
-                    schema.codec().decode(data, RecordId.SIZE_BYTES, data.length, Unions.PLAIN);
-            return json[0] == '"'
+            byte[] json = schema.codec().decode(payload, from, payload.length, Unions.PLAIN);
+            return json.length > 0 && json[0] == '"'
                     ? JsonMapper.shared()
                             .readValue(json, String.class)
                             .getBytes(StandardCharsets.UTF_8)

@@ -18,10 +18,14 @@ public final class RecordName {
 
     /** Whether the schema describes a record of that full name. */
     public static boolean isOf(RegisteredSchema schema, String name) {
-        return switch (schema.type()) {
-            case AVRO -> name.equals(ofAvro(read(schema.text())));
-            case JSON -> name.equals(EntryCodec.text(read(schema.text()), "title"));
-            case PROTOBUF -> hasMessage(schema.text(), name);
+        return isOf(schema.type(), schema.text(), name);
+    }
+
+    public static boolean isOf(SchemaType type, String text, String name) {
+        return switch (type) {
+            case AVRO -> name.equals(ofAvro(read(text)));
+            case JSON -> name.equals(EntryCodec.text(read(text), "title"));
+            case PROTOBUF -> hasMessage(text, name);
         };
     }
 

@@ -112,7 +112,7 @@ class DashboardViewsConfiguration {
         var newest = new NewestRecords(metadata, reader, time.clock());
         return new SampleController(
                 new KeySampler(newest, schemas.known()),
-                new SchemaSampler(newest),
+                new SchemaSampler(newest, schemas.known()),
                 new VolumeCounter(metadata, reader),
                 time.clock());
     }

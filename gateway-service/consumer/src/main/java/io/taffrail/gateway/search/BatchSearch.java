@@ -27,7 +27,7 @@ final class BatchSearch implements AutoCloseable {
         boolean found(BatchReader record) throws CorruptBatchException;
     }
 
-    private final RecordMatcher matcher;
+    private RecordMatcher matcher;
     private final LargeRecordTurn turn = new LargeRecordTurn();
     private BatchReader reader = Read.newReader();
 
@@ -36,6 +36,11 @@ final class BatchSearch implements AutoCloseable {
 
     BatchSearch(RecordMatcher matcher) {
         this.matcher = matcher;
+    }
+
+    /** A matcher decodes the records of one topic, so another topic needs another matcher. */
+    void use(RecordMatcher other) {
+        matcher = other;
     }
 
     /**

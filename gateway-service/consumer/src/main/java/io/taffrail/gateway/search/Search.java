@@ -48,6 +48,7 @@ public final class Search implements AutoCloseable {
     private long bytes;
     private long found;
     private int failedAttempts;
+    private String matchedTopic = "";
 
     Search(SearchPlan plan, PartitionReader reader, Searches searches) {
         this.plan = plan;
@@ -72,7 +73,7 @@ public final class Search implements AutoCloseable {
                         reader,
                         searches.memory(),
                         cursors.stream().filter(cursor -> !cursor.isSearched()).toList());
-        this.batches = new BatchSearch(plan.filter().matcher(searches.schemas()));
+        this.batches = new BatchSearch(plan.filter().matcher(searches.schemas(), matchedTopic));
     }
 
     /** Whether nothing is left to search, or enough was found or read. */
@@ -189,6 +190,10 @@ public final class Search implements AutoCloseable {
 
     private Answer<Long> match(Cursor cursor, ByteBuffer fetched, Findings findings) {
         long foundBefore = found;
+        if (!matchedTopic.equals(cursor.partition().topic())) {
+            matchedTopic = cursor.partition().topic();
+            batches.use(plan.filter().matcher(searches.schemas(), matchedTopic));
+        }
         try {
             return Answer.of(
                     batches.search(

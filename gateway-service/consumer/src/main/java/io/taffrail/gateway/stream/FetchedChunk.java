@@ -218,7 +218,7 @@ public final class FetchedChunk {
         BitSet known = matches.get(filter);
         if (known == null) {
             var passing = new BitSet(recordCount());
-            RecordMatcher matcher = filter.matcher(schemas);
+            RecordMatcher matcher = filter.matcher(schemas, partition.topic());
             walk(
                     run(0, recordCount()),
                     (index, reader) -> passing.set(index, matcher.matches(reader)));

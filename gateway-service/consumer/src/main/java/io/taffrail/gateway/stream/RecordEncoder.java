@@ -69,8 +69,8 @@ public final class RecordEncoder {
         }
         fixed.raw(TOPIC).string(of.topic()).raw(PARTITION).number(of.partition()).raw(OFFSET);
         this.prefix = fixed.toByteArray();
-        this.key = new SchemaMembers("key", new DataDecoder(schemas));
-        this.value = new SchemaMembers("value", new DataDecoder(schemas));
+        this.key = new SchemaMembers("key", DataDecoder.ofKeys(schemas, of.topic()));
+        this.value = new SchemaMembers("value", DataDecoder.ofValues(schemas, of.topic()));
         this.events = new EventJson(of.topic(), of.partition(), key.decoder(), value.decoder());
     }
 
@@ -117,9 +117,9 @@ public final class RecordEncoder {
         out.raw(prefix).number(record.offset()).raw(TIMESTAMP);
         time.write(out, record.timestamp());
         out.raw(KEY);
-        data(record.key(), encoding.key(), key);
+        data(record, record.key(), encoding.key(), key);
         out.raw(VALUE);
-        data(record.value(), encoding.value(), value);
+        data(record, record.value(), encoding.value(), value);
         out.raw(HEADERS);
         boolean hasRepeatedName = false;
         if (record.headerCount() == 1) {
@@ -139,7 +139,8 @@ public final class RecordEncoder {
         out.raw((byte) '}');
     }
 
-    private void data(@Nullable ByteBuffer data, DataFormat format, SchemaMembers of) {
+    private void data(
+            BatchReader record, @Nullable ByteBuffer data, DataFormat format, SchemaMembers of) {
         if (data == null) {
             out.raw(NULL);
             return;
@@ -147,8 +148,8 @@ public final class RecordEncoder {
         byte[] bytes = arrayOf(data);
         int from = data.hasArray() ? data.arrayOffset() + data.position() : 0;
         int to = from + data.remaining();
-        if (format.isDecoded() && of.decoder().knows(bytes, from, to)) {
-            decoded(bytes, from, to, format, of);
+        if (format.isDecoded() && of.decoder().find(data, record, format.needsSchema())) {
+            decoded(ByteBuffer.wrap(bytes, from, to - from), format, of);
             return;
         }
         boolean isJson =
@@ -198,20 +199,20 @@ public final class RecordEncoder {
         out.raw(BASE64).base64(bytes, from, to).raw((byte) '"').raw((byte) '}');
     }
 
-    private void decoded(byte[] bytes, int from, int to, DataFormat format, SchemaMembers of) {
+    private void decoded(ByteBuffer data, DataFormat format, SchemaMembers of) {
         // Confluent's proxy names the type of each value in a union.
         Unions unions = format == DataFormat.AVRO ? Unions.TAGGED : Unions.PLAIN;
         try {
-            byte[] json = of.decoder().json(bytes, from, to, unions);
+            byte[] json = of.decoder().decode(data, unions);
             if (format == DataFormat.BASE64_AND_JSON) {
-                base64(bytes, from, to);
+                base64(data.array(), data.position(), data.limit());
                 of.readBeside(json);
             } else {
                 out.raw(json);
                 of.read();
             }
         } catch (Misfit e) {
-            base64(bytes, from, to);
+            base64(data.array(), data.position(), data.limit());
             decodeError =
                     of.name()
                             + " does not match schema "

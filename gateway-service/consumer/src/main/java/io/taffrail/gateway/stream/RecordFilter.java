@@ -68,7 +68,7 @@ public record RecordFilter(List<Condition> conditions) {
     /**
      * @param schemas that the records may have
      */
-    public RecordMatcher matcher(KnownSchemas schemas) {
-        return new RecordMatcher(conditions, schemas);
+    public RecordMatcher matcher(KnownSchemas schemas, String topic) {
+        return new RecordMatcher(conditions, schemas, topic);
     }
 }

@@ -132,7 +132,7 @@ class BatchSearchTest {
     }
 
     private static RecordMatcher matcher(List<Condition> conditions) {
-        return new RecordMatcher(conditions, KnownSchemas.NONE);
+        return new RecordMatcher(conditions, KnownSchemas.NONE, "t");
     }
 
     private static List<Condition> conditions(List<String> texts) {

@@ -42,7 +42,7 @@ public final class EventJson {
     public void write(BatchReader record, JsonBytes out) throws CorruptBatchException {
         StoredHeaders headers = StoredHeaders.of(record);
         ByteBuffer stored = record.value();
-        ByteBuffer shown = values.json(stored);
+        ByteBuffer shown = values.json(stored, record);
         byte @Nullable [] value = bytes(shown);
         if (value != null && headers.isStructured() && StructuredEvent.isEvent(value)) {
             out.jsonOnOneLine(value, 0, value.length);
@@ -84,7 +84,7 @@ public final class EventJson {
             out.ascii(",\"time\":");
             time.write(out, record.timestamp());
         }
-        byte @Nullable [] key = bytes(keys.text(record.key()));
+        byte @Nullable [] key = bytes(keys.text(record.key(), record));
         if (key != null && isSubject(key)) {
             out.ascii(",\"subject\":").string(key, 0, key.length);
         }

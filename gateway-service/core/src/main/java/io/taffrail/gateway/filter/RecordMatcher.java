@@ -44,9 +44,9 @@ public final class RecordMatcher {
      *
      * @param schemas that the records may have
      */
-    public RecordMatcher(List<Condition> conditions, KnownSchemas schemas) {
-        keys = new DataDecoder(schemas);
-        values = new DataDecoder(schemas);
+    public RecordMatcher(List<Condition> conditions, KnownSchemas schemas, String topic) {
+        keys = DataDecoder.ofKeys(schemas, topic);
+        values = DataDecoder.ofValues(schemas, topic);
         anchors = new ArrayList<>();
         for (Condition condition : conditions) {
             for (String text : texts(condition)) {
@@ -66,7 +66,7 @@ public final class RecordMatcher {
     public boolean isEncoded(BatchReader record) {
         ByteBuffer key = record.key();
         ByteBuffer value = record.value();
-        return keys.json(key) != key || values.json(value) != value;
+        return keys.json(key, record) != key || values.json(value, record) != value;
     }
 
     /**
@@ -114,18 +114,20 @@ public final class RecordMatcher {
                 List<ByteBuffer> forms =
                         KeyBytes.of(is.key()).stream().map(ByteBuffer::wrap).toList();
                 yield record -> {
-                    ByteBuffer key = keys.text(record.key());
-                    return key != null && forms.contains(key);
+                    // A long can also be valid under a schema, so the stored bytes match too.
+                    ByteBuffer key = record.key();
+                    return key != null
+                            && (forms.contains(key) || forms.contains(keys.text(key, record)));
                 };
             }
             case Condition.KeyIsText is -> {
                 ByteBuffer wanted = utf8(is.key());
-                yield record -> wanted.equals(keys.text(record.key()));
+                yield record -> wanted.equals(keys.text(record.key(), record));
             }
             case KeyStartsWith starts -> {
                 ByteBuffer prefix = utf8(starts.prefix());
                 yield record -> {
-                    ByteBuffer key = keys.text(record.key());
+                    ByteBuffer key = keys.text(record.key(), record);
                     return key != null
                             && key.remaining() >= prefix.remaining()
                             && prefix.equals(key.slice(0, prefix.remaining()));
@@ -140,7 +142,7 @@ public final class RecordMatcher {
                 BytesTest value = new ValueTest(at)::holds;
                 BytesTest test =
                         at.operator() == Operator.EQUAL ? near(at.operand(), false, value) : value;
-                yield record -> holds(values.json(record.value()), test);
+                yield record -> holds(values.json(record.value(), record), test);
             }
             case HasText has -> {
                 BytesTest test = near(has.text(), true, new TextSearch(has.text())::isIn);
@@ -174,7 +176,8 @@ public final class RecordMatcher {
     }
 
     private boolean hasText(BatchReader record, BytesTest test) throws CorruptBatchException {
-        if (holds(values.json(record.value()), test) || holds(keys.json(record.key()), test)) {
+        if (holds(values.json(record.value(), record), test)
+                || holds(keys.json(record.key(), record), test)) {
             return true;
         }
         if (record.headerCount() == 0) {

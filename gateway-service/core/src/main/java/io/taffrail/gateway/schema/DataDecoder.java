@@ -2,80 +2,116 @@ package io.taffrail.gateway.schema;
 
 import io.taffrail.gateway.json.JsonText;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
+import io.taffrail.gateway.schema.KnownSchemas.RelatedSchema;
+import io.taffrail.protocol.records.BatchReader;
+import io.taffrail.protocol.records.LastHeader;
 import io.taffrail.schema.RecordId;
+import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.format.Misfit;
-import io.taffrail.schema.format.RecordCodec;
 import io.taffrail.schema.format.RecordCodec.Unions;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads keys or values that were written with schemas. It remembers the last schema, since records
- * that follow each other mostly have the same. For one thread at a time.
+ * Decodes the keys or the values of one topic. It caches the last lookup, since consecutive records
+ * mostly have the same schema. For one thread at a time.
  */
 public final class DataDecoder {
 
     private final KnownSchemas schemas;
-    private int schemaId = RecordId.NONE;
-    private @Nullable RecordCodec codec;
+    private final String topic;
+    private final boolean isKey;
+    private int prefixId = RecordId.NONE;
+    private @Nullable RelatedSchema ofPrefix;
+    private @Nullable KnownSchema schema;
+    private @Nullable SchemaHeader header;
 
-    public DataDecoder(KnownSchemas schemas) {
+    private DataDecoder(KnownSchemas schemas, String topic, boolean isKey) {
         this.schemas = schemas;
+        this.topic = topic;
+        this.isKey = isKey;
     }
 
-    /** Whether the bytes begin with the id of a schema; {@link #json} reads them then. */
-    public boolean knows(byte[] bytes, int from, int to) {
-        return knows(RecordId.of(bytes, from, to));
+    public static DataDecoder ofKeys(KnownSchemas schemas, String topic) {
+        return new DataDecoder(schemas, topic, true);
     }
 
-    private boolean knows(int id) {
+    public static DataDecoder ofValues(KnownSchemas schemas, String topic) {
+        return new DataDecoder(schemas, topic, false);
+    }
+
+    /**
+     * Finds the schema of a key or value, for {@link #schema} and {@link #decode}.
+     *
+     * @param record whose headers may name the schema; null for data without headers
+     * @param isDeclared whether the client states that the data has a schema, so that any will do
+     */
+    public boolean find(ByteBuffer data, @Nullable BatchReader record, boolean isDeclared) {
+        header =
+                record == null
+                        ? null
+                        : SchemaHeader.parse(LastHeader.of(record, SchemaHeader.nameBytes(isKey)));
+        schema = header == null ? byPrefix(data, isDeclared) : schemas.byHeader(header);
+        return schema != null;
+    }
+
+    private @Nullable KnownSchema byPrefix(ByteBuffer data, boolean isDeclared) {
+        int id = RecordId.of(data, data.position(), data.limit());
         if (id == RecordId.NONE) {
-            return false;
+            return null;
         }
-        if (id != schemaId) {
-            KnownSchema schema = schemas.byId(id);
-            codec = schema == null ? null : schema.schema().codec();
-            schemaId = id;
+        if (id != prefixId) {
+            ofPrefix = schemas.inTopic(topic, isKey, id);
+            prefixId = id;
         }
-        return codec != null;
+        return ofPrefix != null && (isDeclared || ofPrefix.affinity().allows(data.remaining()))
+                ? ofPrefix.schema()
+                : null;
     }
 
-    /** The id of the schema of what was asked for last. */
+    /** The schema that was found last. */
+    public KnownSchema schema() {
+        return Objects.requireNonNull(schema);
+    }
+
     public int schemaId() {
-        return schemaId;
+        return schema().id();
     }
 
-    /** The record as JSON on one line. */
-    public byte[] json(byte[] bytes, int from, int to, Unions unions) throws Misfit {
-        if (codec == null) {
-            throw new IllegalStateException("unknown schema " + schemaId);
+    /** The data whose schema was found last, as JSON on one line. */
+    public byte[] decode(ByteBuffer data, Unions unions) throws Misfit {
+        ByteBuffer heap =
+                data.hasArray()
+                        ? data
+                        : ByteBuffer.allocate(data.remaining()).put(data.duplicate()).flip();
+        int from = heap.arrayOffset() + heap.position();
+        int to = from + heap.remaining();
+        if (header == null) {
+            return schema().schema()
+                    .codec()
+                    .decode(heap.array(), from + RecordId.SIZE_BYTES, to, unions);
         }
-        return codec.decode(bytes, from + RecordId.SIZE_BYTES, to, unions);
+        byte[] payload = header.payload(heap.array(), from, to);
+        return schema().schema().codec().decode(payload, 0, payload.length, unions);
     }
 
-    /** The same for data that may have no schema or not fit it, which stays as it is. */
-    public @Nullable ByteBuffer json(@Nullable ByteBuffer data) {
-        if (data == null || !data.hasRemaining() || data.get(data.position()) != 0) {
+    /** The data as JSON, or the same buffer if it has no schema or does not match it. */
+    public @Nullable ByteBuffer json(@Nullable ByteBuffer data, @Nullable BatchReader record) {
+        if (data == null || !find(data, record, false)) {
             return data;
         }
-        byte[] head = new byte[Math.min(RecordId.SIZE_BYTES, data.remaining())];
-        data.get(data.position(), head);
-        if (!knows(RecordId.of(head, 0, head.length))) {
-            return data;
-        }
-        byte[] bytes = new byte[data.remaining()];
-        data.get(data.position(), bytes);
         try {
-            return ByteBuffer.wrap(json(bytes, 0, bytes.length, Unions.PLAIN));
+            return ByteBuffer.wrap(decode(data, Unions.PLAIN));
         } catch (Misfit e) {
             return data;
         }
     }
 
     /** The same, with the text of a string without its quotes. */
-    public @Nullable ByteBuffer text(@Nullable ByteBuffer data) {
-        ByteBuffer json = json(data);
-        if (json == null || json == data || json.get(0) != '"') {
+    public @Nullable ByteBuffer text(@Nullable ByteBuffer data, @Nullable BatchReader record) {
+        ByteBuffer json = json(data, record);
+        if (json == null || json == data || !json.hasRemaining() || json.get(0) != '"') {
             return json;
         }
         return ByteBuffer.wrap(JsonText.contentOf(json.array(), 0, json.limit()));

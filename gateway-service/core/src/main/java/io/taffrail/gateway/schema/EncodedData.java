@@ -16,7 +16,8 @@ import java.util.Arrays;
 public record EncodedData(KnownSchemas schemas, SchemaNeed need, String subject) {
 
     byte[] text(byte[] data) {
-        ByteBuffer text = new DataDecoder(schemas).text(ByteBuffer.wrap(data));
+        var keys = DataDecoder.ofKeys(schemas, TopicSubjects.topicOf(subject));
+        ByteBuffer text = keys.text(ByteBuffer.wrap(data), null);
         return text == null ? data : Arrays.copyOf(text.array(), text.limit());
     }
 

@@ -1,6 +1,8 @@
 package io.taffrail.gateway.schema;
 
 import io.taffrail.gateway.link.Answer;
+import io.taffrail.schema.Affinity;
+import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.ParsedSchema;
 import java.util.Optional;
@@ -15,6 +17,9 @@ public interface KnownSchemas {
 
     /** A schema and the id that its records carry. */
     record KnownSchema(int id, ParsedSchema schema) {}
+
+    /** A schema, and how closely it is related to a topic. */
+    record RelatedSchema(KnownSchema schema, Affinity affinity) {}
 
     /**
      * Another object after each change of what is registered, so that answers can be kept until
@@ -51,6 +56,12 @@ public interface KnownSchemas {
      * not known, since it may have been registered just now.
      */
     @Nullable KnownSchema byId(int id);
+
+    /** The schema that a record header names, or null. Waits like {@link #byId}. */
+    @Nullable KnownSchema byHeader(SchemaHeader header);
+
+    /** The schema for an id in the keys or values of a topic, or null. Waits like {@link #byId}. */
+    @Nullable RelatedSchema inTopic(String topic, boolean isKey, int id);
 
     /** Registers a schema under a subject, unless it is there already. Waits for the log. */
     Answer<KnownSchema> register(String subject, SchemaType type, String text);

@@ -2,6 +2,7 @@ package io.taffrail.gateway.schema;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.SchemaType;
 import java.util.Collections;
 import java.util.Optional;
@@ -43,6 +44,16 @@ final class NoSchemas implements KnownSchemas {
 
     @Override
     public @Nullable KnownSchema byId(int id) {
+        return null;
+    }
+
+    @Override
+    public @Nullable KnownSchema byHeader(SchemaHeader header) {
+        return null;
+    }
+
+    @Override
+    public @Nullable RelatedSchema inTopic(String topic, boolean isKey, int id) {
         return null;
     }
 

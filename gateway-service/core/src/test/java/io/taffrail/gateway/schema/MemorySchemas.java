@@ -3,16 +3,22 @@ package io.taffrail.gateway.schema;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.schema.Affinity;
+import io.taffrail.schema.RecordName;
+import io.taffrail.schema.SchemaContent;
+import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.InvalidSchema;
 import io.taffrail.schema.format.ParsedSchema;
 import io.taffrail.schema.format.SchemaParser;
 import io.taffrail.schema.format.SchemaSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A registry without a log: what is registered is known at once. */
@@ -85,6 +91,42 @@ public final class MemorySchemas implements KnownSchemas {
                 .filter(schema -> schema.id() == id)
                 .findFirst()
                 .orElse(null);
+    }
+
+    @Override
+    public synchronized @Nullable KnownSchema byHeader(SchemaHeader header) {
+        return byText.values().stream()
+                .filter(each ->
+                        each.id() == header.id() || guid(each.schema()).equals(header.guid()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static UUID guid(ParsedSchema schema) {
+        return new SchemaContent(schema.type(), schema.text(), List.of(), null, null).guid();
+    }
+
+    @Override
+    public synchronized @Nullable RelatedSchema inTopic(String topic, boolean isKey, int id) {
+        KnownSchema known = byId(id);
+        if (known == null) {
+            return null;
+        }
+        ParsedSchema schema = known.schema();
+        return new RelatedSchema(
+                known,
+                subjects.keySet().stream()
+                        .filter(subject -> isOf(subject, id))
+                        .map(subject ->
+                                Affinity.of(
+                                        subject,
+                                        topic,
+                                        isKey,
+                                        null,
+                                        name ->
+                                                RecordName.isOf(
+                                                        schema.type(), schema.text(), name)))
+                        .reduce(Affinity.NONE, Affinity::max));
     }
 
     @Override

@@ -3,8 +3,11 @@ package io.taffrail.gateway.registry;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.schema.Affinity;
+import io.taffrail.schema.RecordName;
 import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.RegistryImage;
+import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.Subject;
 import io.taffrail.schema.SubjectConfig;
@@ -13,10 +16,15 @@ import io.taffrail.schema.rules.Refusal;
 import io.taffrail.schema.rules.Registration;
 import io.taffrail.schema.rules.SchemaLookup;
 import io.taffrail.schema.rules.SchemaRequest;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +40,14 @@ public final class RegistrySchemas implements KnownSchemas {
 
     /** By id. What an id means never changes, and a deleted schema still reads its records. */
     private final ConcurrentHashMap<Integer, KnownSchema> byId = new ConcurrentHashMap<>();
+
+    /** The lookups of {@link #inTopic} in one image. */
+    private volatile Relations relations =
+            new Relations(RegistryImage.EMPTY, new ConcurrentHashMap<>());
+
+    private record Relations(RegistryImage image, Map<Use, Optional<RelatedSchema>> found) {}
+
+    private record Use(String topic, boolean isKey, int id) {}
 
     /** The image in which an id was looked for in vain. */
     private volatile @Nullable RegistryImage searched;
@@ -106,23 +122,90 @@ public final class RegistrySchemas implements KnownSchemas {
     @Override
     public @Nullable KnownSchema byId(int id) {
         KnownSchema found = byId.get(id);
-        return found == null ? find(id) : found;
+        return found == null ? find(image -> known(image, id, null), Objects::nonNull) : found;
     }
 
-    /** Bytes that only look like an id come too, and must not cost a question each. */
-    private @Nullable KnownSchema find(int id) {
+    @Override
+    public @Nullable KnownSchema byHeader(SchemaHeader header) {
+        UUID guid = header.guid();
+        return guid == null
+                ? byId(header.id())
+                : find(image -> byGuid(image, guid), Objects::nonNull);
+    }
+
+    private @Nullable KnownSchema byGuid(RegistryImage image, UUID guid) {
+        for (String context : SchemaLookup.contexts(image)) {
+            Integer id = image.idOf(context, guid);
+            if (id != null) {
+                return known(image, id, new Subject(context, ""));
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public @Nullable RelatedSchema inTopic(String topic, boolean isKey, int id) {
+        var use = new Use(topic, isKey, id);
+        return find(
+                image -> related(image, use),
+                found -> found != null && found.affinity() != Affinity.NONE);
+    }
+
+    private @Nullable RelatedSchema related(RegistryImage image, Use use) {
+        Relations known = relations;
+        if (known.image() != image || known.found().size() >= REMEMBERED_MAX) {
+            known = new Relations(image, new ConcurrentHashMap<>());
+            relations = known;
+        }
+        return known.found().computeIfAbsent(use, _ -> closest(image, use)).orElse(null);
+    }
+
+    /** Each context has its own ids, so an id can mean several schemas. */
+    private Optional<RelatedSchema> closest(RegistryImage image, Use use) {
+        SubjectConfig config = image.config(Affinity.subject(use.topic(), use.isKey()));
+        String alias = config == null ? null : config.alias();
+        RegisteredSchema closest = null;
+        Affinity best = Affinity.NONE;
+        for (String context : SchemaLookup.contexts(image)) {
+            for (RegisteredSchema each : image.versionsOf(context, use.id())) {
+                Affinity affinity =
+                        Affinity.of(
+                                each.subject(),
+                                use.topic(),
+                                use.isKey(),
+                                alias,
+                                name -> RecordName.isOf(each, name));
+                if (closest == null || affinity.compareTo(best) > 0) {
+                    closest = each;
+                    best = affinity;
+                }
+            }
+        }
+        return closest == null
+                ? Optional.empty()
+                : Optional.of(new RelatedSchema(known(image, closest), best));
+    }
+
+    /** Reads the log to its end at most once per image, since many bytes only look like an id. */
+    private <T> @Nullable T find(
+            Function<RegistryImage, @Nullable T> lookup, Predicate<@Nullable T> isFound) {
         try {
             RegistryImage image = registry.known();
-            RegisteredSchema schema = SchemaLookup.byId(image, id, null);
-            if (schema == null && image != searched) {
+            T found = lookup.apply(image);
+            if (!isFound.test(found) && image != searched) {
                 image = registry.current();
                 searched = image;
-                schema = SchemaLookup.byId(image, id, null);
+                found = lookup.apply(image);
             }
-            return schema == null ? null : known(image, schema);
+            return found;
         } catch (Refusal e) {
             return null;
         }
+    }
+
+    private @Nullable KnownSchema known(RegistryImage image, int id, @Nullable Subject within) {
+        RegisteredSchema schema = SchemaLookup.byId(image, id, within);
+        return schema == null ? null : known(image, schema);
     }
 
     private KnownSchema known(RegistryImage image, RegisteredSchema schema) {

@@ -34,7 +34,7 @@ public final class KeySampler {
      * @param recordsMax how many records to read at most, from 1 to {@link #RECORDS_MAX}
      */
     public Answer<KeySample> sample(String topic, int recordsMax) throws InterruptedException {
-        var tally = new KeyTally(new DataDecoder(schemas));
+        var tally = new KeyTally(DataDecoder.ofKeys(schemas, topic));
         Answer<Sample> read =
                 newest.read(
                         topic,
@@ -43,6 +43,7 @@ public final class KeySampler {
                                 tally.add(
                                         partition,
                                         record.key(),
+                                        record,
                                         Math.max(0, record.valueLength()),
                                         record.timestamp()));
         return switch (read) {

@@ -3,6 +3,7 @@ package io.taffrail.gateway.dashboard.sample;
 import io.taffrail.gateway.dashboard.sample.KeyViews.KeyShare;
 import io.taffrail.gateway.json.Utf8;
 import io.taffrail.gateway.schema.DataDecoder;
+import io.taffrail.protocol.records.BatchReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -43,10 +44,20 @@ final class KeyTally {
         private final SortedSet<Integer> partitions = new TreeSet<>();
     }
 
+    void add(int partition, @Nullable ByteBuffer key, int valueBytes, long timestampMs) {
+        add(partition, key, null, valueBytes, timestampMs);
+    }
+
     /**
      * @param key copied, so the caller may reuse its buffer
+     * @param record whose headers may name the key's schema
      */
-    void add(int partition, @Nullable ByteBuffer key, int valueBytes, long timestampMs) {
+    void add(
+            int partition,
+            @Nullable ByteBuffer key,
+            @Nullable BatchReader record,
+            int valueBytes,
+            long timestampMs) {
         int recordBytes = valueBytes + (key == null ? 0 : key.remaining());
         records++;
         bytes += recordBytes;
@@ -56,10 +67,11 @@ final class KeyTally {
             withoutKey++;
             return;
         }
-        Count count = byKey.get(key);
+        ByteBuffer text = Objects.requireNonNull(schemas.text(key, record));
+        Count count = byKey.get(text);
         if (count == null) {
             count = new Count();
-            byKey.put(copy(key), count);
+            byKey.put(copy(text), count);
         }
         count.records++;
         count.bytes += recordBytes;
@@ -104,13 +116,8 @@ final class KeyTally {
                                 .reversed()
                                 .thenComparing(Map.Entry.comparingByKey()))
                 .limit(count)
-                .map(each -> share(text(each.getKey()), each.getValue()))
+                .map(each -> share(each.getKey().array(), each.getValue()))
                 .toList();
-    }
-
-    private byte[] text(ByteBuffer key) {
-        ByteBuffer text = Objects.requireNonNull(schemas.text(key));
-        return Arrays.copyOf(text.array(), text.limit());
     }
 
     private static KeyShare share(byte[] key, Count count) {

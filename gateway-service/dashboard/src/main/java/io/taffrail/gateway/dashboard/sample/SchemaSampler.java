@@ -2,8 +2,9 @@ package io.taffrail.gateway.dashboard.sample;
 
 import io.taffrail.gateway.dashboard.sample.NewestRecords.Sample;
 import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.schema.DataDecoder;
+import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.protocol.records.BatchReader;
-import io.taffrail.schema.RecordId;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.suggest.Inference;
 import io.taffrail.schema.suggest.NoSuggestion;
@@ -25,8 +26,10 @@ public final class SchemaSampler {
     private static final int BYTES_MAX = 16 << 20;
 
     private final NewestRecords newest;
+    private final KnownSchemas schemas;
 
-    public SchemaSampler(NewestRecords newest) {
+    public SchemaSampler(NewestRecords newest, KnownSchemas schemas) {
+        this.schemas = schemas;
         this.newest = newest;
     }
 
@@ -47,7 +50,7 @@ public final class SchemaSampler {
      */
     public Answer<SuggestedSchema> suggest(String topic, @Nullable SchemaType wanted)
             throws InterruptedException, NoSuggestion {
-        var values = new Values();
+        var values = new Values(DataDecoder.ofValues(schemas, topic));
         Answer<Sample> read = newest.read(topic, RECORDS_MAX, (_, record) -> values.add(record));
         if (read instanceof Answer.Refused<Sample> refused) {
             return Answer.refused(refused.rejected());
@@ -73,6 +76,11 @@ public final class SchemaSampler {
         private int withoutJson;
         private int tooLarge;
         private long bytes;
+        private final DataDecoder decoder;
+
+        Values(DataDecoder decoder) {
+            this.decoder = decoder;
+        }
 
         void add(BatchReader record) {
             ByteBuffer value = record.value();
@@ -86,10 +94,9 @@ public final class SchemaSampler {
             }
             byte[] copy = new byte[value.remaining()];
             value.duplicate().get(copy);
-            int schemaId = RecordId.of(copy, 0, copy.length);
-            if (schemaId != RecordId.NONE) {
+            if (decoder.find(value, record, false)) {
                 withSchema++;
-                schemaIds.add(schemaId);
+                schemaIds.add(decoder.schemaId());
             } else if (inference.add(copy)) {
                 bytes += copy.length;
             } else {

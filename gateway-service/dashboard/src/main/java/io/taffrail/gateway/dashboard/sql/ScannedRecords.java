@@ -30,8 +30,9 @@ final class ScannedRecords implements RecordReader, Findings {
 
     private final Search search;
     private final ReadRight right;
-    private final DataDecoder keys;
-    private final DataDecoder values;
+    private final KnownSchemas schemas;
+    private DataDecoder keys = DataDecoder.ofKeys(KnownSchemas.NONE, "");
+    private DataDecoder values = DataDecoder.ofValues(KnownSchemas.NONE, "");
     private final LongAdder count;
     private List<TopicRecord> portion = List.of();
     private long portionBytes;
@@ -43,8 +44,7 @@ final class ScannedRecords implements RecordReader, Findings {
     ScannedRecords(Search search, ReadRight right, KnownSchemas schemas, LongAdder count) {
         this.search = search;
         this.right = right;
-        this.keys = new DataDecoder(schemas);
-        this.values = new DataDecoder(schemas);
+        this.schemas = schemas;
         this.count = count;
     }
 
@@ -84,6 +84,8 @@ final class ScannedRecords implements RecordReader, Findings {
     @Override
     public void begin(TopicPartition of, Map<TopicPartition, Long> positions) {
         partition = of.partition();
+        keys = DataDecoder.ofKeys(schemas, of.topic());
+        values = DataDecoder.ofValues(schemas, of.topic());
     }
 
     @Override
@@ -94,8 +96,8 @@ final class ScannedRecords implements RecordReader, Findings {
                             .formatted(record.offset(), record.headerCount(), HEADERS_MAX));
         }
         ByteBuffer value = record.value();
-        ByteBuffer shown = values.text(value);
-        byte[] key = bytes(keys.text(record.key()));
+        ByteBuffer shown = values.text(value, record);
+        byte[] key = bytes(keys.text(record.key(), record));
         byte[] text = bytes(shown);
         List<Header> headers = record.headerCount() == 0 ? List.of() : new ArrayList<>();
         record.forEachHeader((name, content) -> headers.add(header(name, content)));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class KeyTallyTest {
 
-    private final KeyTally tally = new KeyTally(new DataDecoder(KnownSchemas.NONE));
+    private final KeyTally tally = new KeyTally(DataDecoder.ofKeys(KnownSchemas.NONE, "t"));
 
     @Test
     void theKeysWithTheMostRecordsComeFirstAndThenThoseWithTheMostBytes() {
