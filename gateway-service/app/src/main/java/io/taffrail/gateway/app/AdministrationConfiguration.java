@@ -12,7 +12,6 @@ import io.taffrail.gateway.link.GroupDirectory;
 import io.taffrail.gateway.link.OwnGroups;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.rest.EndpointAliases;
-import io.taffrail.gateway.rest.RecordsDescription;
 import io.taffrail.gateway.rest.v2.BrokersController;
 import io.taffrail.gateway.rest.v3.AccountController;
 import io.taffrail.gateway.rest.v3.AclsController;
@@ -63,7 +62,6 @@ import org.springframework.web.servlet.handler.MappedInterceptor;
 @Configuration(proxyBeanMethods = false)
 @Import({
     EndpointAliases.class,
-    RecordsDescription.class,
     Failures.class,
     UnknownPaths.class,
     Cluster.class,

@@ -1,6 +1,8 @@
 package io.taffrail.gateway.app;
 
 import io.micrometer.observation.ObservationRegistry;
+import io.taffrail.gateway.app.openapi.ApiDescription;
+import io.taffrail.gateway.app.openapi.RecordSchemas;
 import io.taffrail.gateway.app.routes.AuditedRoutes;
 import io.taffrail.gateway.app.routes.DestructiveRoutes;
 import io.taffrail.gateway.body.BodyReader;
@@ -26,7 +28,6 @@ import io.taffrail.protocol.server.NetworkWarning;
 import io.taffrail.service.HttpTlsConfiguration;
 import io.taffrail.service.ScrapeConfiguration;
 import org.apache.coyote.http11.AbstractHttp11Protocol;
-import org.springdoc.core.customizers.OpenApiCustomizer;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroupsPostProcessor;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
@@ -55,6 +56,8 @@ import org.springframework.web.filter.UrlHandlerFilter;
     DashboardConfiguration.class,
     DashboardViewsConfiguration.class,
     GatewayMeters.class,
+    ApiDescription.class,
+    RecordSchemas.class,
     SignInConfiguration.class
 })
 @PropertySource("classpath:taffrail-gateway.properties")
@@ -208,12 +211,6 @@ public class GatewayWebConfiguration {
     @Bean
     HealthEndpointGroupsPostProcessor healthDetails() {
         return HealthDetails::guard;
-    }
-
-    /** Declared here, so that it runs after the imported customizers have added their routes. */
-    @Bean
-    OpenApiCustomizer planParameters() {
-        return DestructiveRoutes::describe;
     }
 
     /** Paths are the same with a slash at their end, as under {@code /topics}. */

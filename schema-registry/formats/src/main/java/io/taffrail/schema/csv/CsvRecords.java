@@ -23,6 +23,8 @@ public final class CsvRecords {
     /** The separator, the header and the decimal mark are detected from this much of the text. */
     public static final int SAMPLE_CHARS = 64 * 1024;
 
+    private static final Pattern TOTALS =
+            Pattern.compile("(?i)(grand |sub)?totals?:?|sum(me)?:?|gesamt:?");
     private static final Pattern JSON_START = Pattern.compile("[\\s\\[]*+\\{\\s*+\"");
 
     private final Target target;
@@ -30,6 +32,7 @@ public final class CsvRecords {
     private final Rows rows;
     private final Columns columns;
     private boolean hasRepeatedHeader;
+    private boolean hasTotals;
 
     /**
      * The topic that receives the records.
@@ -52,7 +55,7 @@ public final class CsvRecords {
     /**
      * Reads up to the header.
      *
-     * @param warnings receives a sentence for each kind of row that is skipped
+     * @param warnings receives a sentence for each kind of row that is skipped or suspicious
      */
     public CsvRecords(Reader text, CsvOptions options, Target target, Consumer<String> warnings) {
         this.target = target;
@@ -146,6 +149,12 @@ public final class CsvRecords {
             return null;
         }
         columns.requireShape(row);
+        if (!hasTotals && TOTALS.matcher(row.cell(0)).matches()) {
+            hasTotals = true;
+            warnings.accept(
+                    "Line %d looks like a row of totals, and is imported as a record."
+                            .formatted(row.line()));
+        }
         String key = columns.key(row);
         return new Converted(
                 row.line(),

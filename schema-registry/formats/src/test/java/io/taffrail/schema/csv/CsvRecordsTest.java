@@ -64,10 +64,11 @@ class CsvRecordsTest {
     }
 
     @Test
-    void aSkippedTitleIsReported() {
-        read("Customers\n\nid,name\n1,Ann\n");
+    void aSkippedTitleAndARowOfTotalsAreReported() {
+        read("Customers\n\nid,eur\n1,5\nTotal,5\n");
 
-        assertThat(warnings).singleElement().asString().startsWith("Line 3 is read as the header");
+        assertThat(String.join(" ", warnings))
+                .contains("Line 3 is read as the header", "Line 5 looks like a row of totals");
     }
 
     @ParameterizedTest

@@ -1,12 +1,5 @@
 package io.taffrail.gateway.app.routes;
 
-import io.swagger.v3.oas.models.OpenAPI;
-import io.swagger.v3.oas.models.Operation;
-import io.swagger.v3.oas.models.PathItem;
-import io.swagger.v3.oas.models.media.BooleanSchema;
-import io.swagger.v3.oas.models.media.Schema;
-import io.swagger.v3.oas.models.media.StringSchema;
-import io.swagger.v3.oas.models.parameters.Parameter;
 import io.taffrail.gateway.app.routes.RouteTable.Route;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
@@ -238,32 +231,11 @@ public final class DestructiveRoutes extends HttpFilter {
         }
     }
 
-    /** Adds the plan parameters to the OpenAPI description of each route. */
-    public static void describe(OpenAPI api) {
-        for (Route route : all()) {
-            PathItem path = api.getPaths().get(route.pattern());
-            Operation operation =
-                    path == null
-                            ? null
-                            : path.readOperationsMap()
-                                    .get(PathItem.HttpMethod.valueOf(route.method()));
-            if (operation != null) {
-                operation
-                        .addParametersItem(
-                                query(
-                                        PlanRequest.DRY_RUN,
-                                        new BooleanSchema(),
-                                        "Validate the request and return its plan, with a plan_id, without applying it."))
-                        .addParametersItem(
-                                query(
-                                        PlanRequest.PLAN_ID,
-                                        new StringSchema(),
-                                        "Apply exactly the plan of this dry run. Fails with 409 if the target has changed."));
-            }
-        }
-    }
-
-    private static Parameter query(String name, Schema<?> schema, String description) {
-        return new Parameter().in("query").name(name).schema(schema).description(description);
+    /** The query parameters that a route of {@link #all} accepts. */
+    public static List<String> parameters(Route route) {
+        return ENTRIES.stream()
+                .filter(entry -> entry.route().equals(route))
+                .flatMap(entry -> entry.parameters().stream())
+                .toList();
     }
 }

@@ -50,7 +50,7 @@ public final class TokensController {
      * @param recordsPerS how many records may be written in a second
      * @param expiresIn in how many seconds it ends, up to a day; 900 by default
      */
-    public record Wanted(
+    public record TokenRequest(
             @Nullable String topic,
             @Nullable Set<Operation> operations,
             @Nullable String key,
@@ -60,14 +60,14 @@ public final class TokensController {
             implements StrictRequest {}
 
     /** The token and its end. */
-    public record Made(String token, @JsonProperty("expires_at") String expiresAt) {}
+    public record TokenResponse(String token, @JsonProperty("expires_at") String expiresAt) {}
 
     /**
      * Makes a token for a page. It allows no more than its maker may do, and what the maker may not
      * do any more.
      */
     @PostMapping(path = "/tokens", produces = "application/json")
-    ResponseEntity<Made> make(@RequestBody Wanted wanted) {
+    ResponseEntity<TokenResponse> make(@RequestBody TokenRequest wanted) {
         CallerAccess maker = HttpCall.callerOfThread();
         if (!signIn.isAsked()) {
             throw new ProblemException(
@@ -105,10 +105,10 @@ public final class TokensController {
                                 until);
         return ResponseEntity.status(HttpStatus.CREATED)
                 .cacheControl(CacheControl.noStore())
-                .body(new Made(token, until.toString()));
+                .body(new TokenResponse(token, until.toString()));
     }
 
-    private static TokenScope scope(Wanted wanted) {
+    private static TokenScope scope(TokenRequest wanted) {
         String topic = wanted.topic();
         if (topic == null || topic.isEmpty()) {
             throw invalid("topic is missing: a token is valid for one topic");

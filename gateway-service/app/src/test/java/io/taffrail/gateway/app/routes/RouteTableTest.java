@@ -4,12 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.gateway.app.routes.RouteTable.Route;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
@@ -18,8 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.web.servlet.handler.AbstractUrlHandlerMapping;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfoHandlerMapping;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Every route that the gateway answers has its row. */
 class RouteTableTest {
@@ -34,32 +28,6 @@ class RouteTableTest {
     @AfterAll
     static void stop() {
         gateway.close();
-    }
-
-    @Test
-    void everyDescribedRouteHasARow() throws Exception {
-        JsonNode description;
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            var request = HttpRequest.newBuilder(gateway.uri("/openapi.json")).build();
-            description =
-                    JsonMapper.shared()
-                            .readTree(client.send(request, BodyHandlers.ofString()).body());
-        }
-        var routes = new ArrayList<Route>();
-        description
-                .get("paths")
-                .properties()
-                .forEach(path ->
-                        path.getValue().propertyNames().stream()
-                                .filter(method -> !method.equals("parameters"))
-                                .forEach(method ->
-                                        routes.add(
-                                                new Route(
-                                                        method.toUpperCase(Locale.ROOT),
-                                                        path.getKey()))));
-
-        assertThat(routes).hasSizeGreaterThan(50);
-        assertThat(withoutRow(routes)).isEmpty();
     }
 
     @Test

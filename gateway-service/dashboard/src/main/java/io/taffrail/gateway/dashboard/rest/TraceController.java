@@ -1,10 +1,14 @@
 package io.taffrail.gateway.dashboard.rest;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.body.Body;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.dashboard.trace.RecordTracer;
+import io.taffrail.gateway.dashboard.trace.TraceViews;
 import io.taffrail.gateway.dashboard.trace.TraceViews.Trace;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
@@ -44,6 +48,13 @@ public final class TraceController {
     /** The body is the record; key, partition and headers as at {@code /topics/{topic}/records}. */
     @PostMapping("/topics/{topic}/follow")
     @Operation(summary = "Append a record and trace its steps")
+    @ApiResponse(
+            responseCode = "200",
+            description = "One line for each step, with the trace so far.",
+            content =
+                    @Content(
+                            mediaType = "application/x-ndjson",
+                            schema = @Schema(implementation = TraceViews.Trace.class)))
     void follow(
             HttpServletRequest request,
             HttpServletResponse response,

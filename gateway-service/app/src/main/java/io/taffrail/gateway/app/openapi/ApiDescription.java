@@ -1,0 +1,258 @@
+package io.taffrail.gateway.app.openapi;
+
+import io.swagger.v3.core.util.Yaml31;
+import io.swagger.v3.oas.models.OpenAPI;
+import io.swagger.v3.oas.models.Operation;
+import io.swagger.v3.oas.models.PathItem;
+import io.swagger.v3.oas.models.info.Info;
+import io.swagger.v3.oas.models.media.Content;
+import io.swagger.v3.oas.models.media.JsonSchema;
+import io.swagger.v3.oas.models.media.MediaType;
+import io.swagger.v3.oas.models.media.Schema;
+import io.swagger.v3.oas.models.parameters.Parameter;
+import io.swagger.v3.oas.models.parameters.PathParameter;
+import io.swagger.v3.oas.models.parameters.QueryParameter;
+import io.swagger.v3.oas.models.responses.ApiResponse;
+import io.swagger.v3.oas.models.responses.ApiResponses;
+import io.taffrail.gateway.app.routes.DestructiveRoutes;
+import io.taffrail.gateway.app.routes.RouteTable.Route;
+import io.taffrail.gateway.http.PlanRequest;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProxyErrors;
+import io.taffrail.kernel.Release;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.springdoc.core.customizers.OpenApiCustomizer;
+import org.springframework.core.io.ClassPathResource;
+
+/**
+ * Completes what springdoc derives from the controllers. It adds the files in {@code openapi/},
+ * which describe the servlets, and then what all operations have in common: an id, path parameters,
+ * errors and dry runs.
+ */
+public final class ApiDescription implements OpenApiCustomizer {
+    private static final List<String> FILES =
+            List.of("common", "records", "proxy", "registry", "controllers");
+    private static final String JSON = "application/json";
+    private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
+    private static final Set<String> NUMERIC_VARIABLES = Set.of("partition", "offset", "id");
+
+    @Override
+    public void customise(OpenAPI api) {
+        api.setInfo(
+                new Info()
+                        .title("Taffrail")
+                        .version(Release.VERSION)
+                        .description(
+                                "A Kafka-compatible distributed commit log with an HTTP API."));
+        api.getPaths()
+                .values()
+                .forEach(path ->
+                        path.readOperations().forEach(ApiDescription::correctEmptyResponse));
+        FILES.forEach(name -> merge(api, read(name)));
+        api.getPaths()
+                .forEach((path, item) ->
+                        item.readOperationsMap()
+                                .forEach((method, operation) ->
+                                        complete(api, new Route(method.name(), path), operation)));
+    }
+
+    /** Springdoc assumes 200 for a {@code ResponseEntity<Void>}. */
+    private static void correctEmptyResponse(Operation operation) {
+        ApiResponse assumed = operation.getResponses().get("200");
+        if (assumed != null && assumed.getContent() == null) {
+            operation.getResponses().remove("200");
+            operation
+                    .getResponses()
+                    .putIfAbsent("204", new ApiResponse().description("The request was applied."));
+        }
+    }
+
+    private static OpenAPI read(String name) {
+        try (InputStream in = new ClassPathResource("openapi/" + name + ".yaml").getInputStream()) {
+            return Yaml31.mapper().readValue(in, OpenAPI.class);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void merge(OpenAPI api, OpenAPI part) {
+        part.getComponents()
+                .getSchemas()
+                .forEach((name, schema) -> {
+                    if (api.getComponents().getSchemas().put(name, schema) != null) {
+                        throw new IllegalStateException(
+                                "The OpenAPI type "
+                                        + name
+                                        + " is defined twice. Rename one of them.");
+                    }
+                });
+        if (part.getComponents().getParameters() != null) {
+            part.getComponents().getParameters().forEach(api.getComponents()::addParameters);
+        }
+        part.getPaths()
+                .forEach((path, item) ->
+                        item.readOperationsMap()
+                                .forEach((method, written) ->
+                                        merge(
+                                                api.getPaths()
+                                                        .computeIfAbsent(path, _ -> new PathItem()),
+                                                method,
+                                                written)));
+    }
+
+    private static void merge(PathItem path, PathItem.HttpMethod method, Operation written) {
+        Operation derived = path.readOperationsMap().get(method);
+        if (derived == null) {
+            path.operation(method, written);
+            return;
+        }
+        if (written.getParameters() != null) {
+            written.getParameters().forEach(derived::addParametersItem);
+        }
+        if (written.getRequestBody() != null) {
+            derived.setRequestBody(written.getRequestBody());
+        }
+        if (written.getResponses() != null) {
+            derived.setResponses(written.getResponses());
+        }
+    }
+
+    private static void complete(OpenAPI api, Route route, Operation operation) {
+        operation.setOperationId(operationId(route));
+        VARIABLE.matcher(route.pattern())
+                .results()
+                .map(match -> match.group(1))
+                .forEach(name ->
+                        addIfAbsent(
+                                operation,
+                                new PathParameter()
+                                        .name(name)
+                                        .schema(
+                                                ofType(
+                                                        NUMERIC_VARIABLES.contains(name)
+                                                                ? "integer"
+                                                                : "string"))));
+        if (DestructiveRoutes.all().contains(route)) {
+            addDryRun(api, route, operation);
+        }
+        ApiResponses responses = operation.getResponses();
+        responses.putIfAbsent("default", new ApiResponse().description("The request failed."));
+        responses.forEach((status, response) -> {
+            if (status.compareTo("400") >= 0 && !isWritten(response)) {
+                response.setContent(errors());
+            }
+        });
+    }
+
+    /** Springdoc gives an annotated error the content of the success response. */
+    private static boolean isWritten(ApiResponse error) {
+        return error.getContent() != null
+                && error.getContent().values().stream()
+                        .anyMatch(type ->
+                                type.getSchema() != null
+                                        && String.valueOf(type.getSchema().get$ref())
+                                                .matches(".*/(Problem|HealthStatus)"));
+    }
+
+    /**
+     * From the route, because springdoc's ids, such as {@code list_7}, change with every release.
+     */
+    private static String operationId(Route route) {
+        var id = new StringBuilder(route.method().toLowerCase(Locale.ROOT));
+        String path =
+                route.pattern()
+                        .replace("/clusters/{cluster}/", "/")
+                        .replace("/-/", "/all/")
+                        .replace("{", "by-");
+        for (String word : path.split("[^A-Za-z0-9]+", -1)) {
+            if (!word.isEmpty()) {
+                id.append(Character.toUpperCase(word.charAt(0))).append(word.substring(1));
+            }
+        }
+        return id.toString();
+    }
+
+    private static void addDryRun(OpenAPI api, Route route, Operation operation) {
+        Map<String, String> descriptions =
+                Map.of(
+                        PlanRequest.DRY_RUN,
+                        "Validate the request and return its plan, with a plan_id, without applying it.",
+                        PlanRequest.PLAN_ID,
+                        "Apply exactly the plan of this dry run. Fails with 409 if the target has changed.");
+        for (String name : DestructiveRoutes.parameters(route)) {
+            String type = name.matches("dry_run|force|create_only|async") ? "boolean" : "string";
+            addIfAbsent(
+                    operation,
+                    new QueryParameter()
+                            .name(name)
+                            .schema(ofType(type))
+                            .description(descriptions.get(name)));
+        }
+        ApiResponse ok =
+                operation
+                        .getResponses()
+                        .computeIfAbsent(
+                                "200",
+                                _ ->
+                                        new ApiResponse()
+                                                .description("The plan of a dry run.")
+                                                .content(new Content()));
+        MediaType result = ok.getContent().get(JSON);
+        if (result == null) {
+            ok.getContent().addMediaType(JSON, of("Plan"));
+        } else if (!hasOwnPlan(api, result.getSchema())) {
+            result.setSchema(
+                    new JsonSchema().anyOf(List.of(result.getSchema(), of("Plan").getSchema())));
+        }
+    }
+
+    private static boolean hasOwnPlan(OpenAPI api, Schema<?> result) {
+        String reference = String.valueOf(result.get$ref());
+        Schema<?> model =
+                api.getComponents()
+                        .getSchemas()
+                        .get(reference.substring(reference.lastIndexOf('/') + 1));
+        return model != null
+                && model.getProperties() != null
+                && model.getProperties().containsKey(PlanRequest.PLAN_ID);
+    }
+
+    private static void addIfAbsent(Operation operation, Parameter parameter) {
+        String reference = "#/components/parameters/" + parameter.getName();
+        boolean isPresent =
+                operation.getParameters() != null
+                        && operation.getParameters().stream()
+                                .anyMatch(each ->
+                                        each.get$ref() == null
+                                                ? parameter.getName().equals(each.getName())
+                                                        && parameter.getIn().equals(each.getIn())
+                                                : each.get$ref().equals(reference)
+                                                        && parameter instanceof QueryParameter);
+        if (!isPresent) {
+            operation.addParametersItem(parameter);
+        }
+    }
+
+    /** The route and the Accept header determine the media type. */
+    private static Content errors() {
+        return new Content()
+                .addMediaType(Problem.MEDIA_TYPE, of("Problem"))
+                .addMediaType(JSON, of("ProxyError"))
+                .addMediaType(ProxyErrors.MEDIA_TYPE, of("ProxyError"));
+    }
+
+    private static MediaType of(String schemaName) {
+        return new MediaType().schema(new JsonSchema().$ref(schemaName));
+    }
+
+    private static Schema<?> ofType(String type) {
+        return new JsonSchema().types(Set.of(type));
+    }
+}
