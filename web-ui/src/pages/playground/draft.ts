@@ -95,6 +95,10 @@ function jsonOf(part: Part | null): string {
   return `{"base64":"${part.kind === "base64" ? part.text.replace(/\s/g, "") : toBase64(numberBytes(part.kind, part.text))}"}`;
 }
 
+/** Typed JSON travels in a string. Without this field, a schema that accepts strings would store it as one. */
+const formatOf = (name: string, part: Part | null) =>
+  part !== null && (part.kind === "text" || (part.kind === "schema" && isEdited(part))) && isJson(part.text) ? [`"${name}_format":"string"`] : [];
+
 /** A header of HTTP has such characters, and no spaces at its ends. */
 export const FITS_A_HEADER = /^[\x21-\x7e](?:[\x20-\x7e]*[\x21-\x7e])?$/;
 
@@ -113,6 +117,8 @@ export function requestOf(topic: string, { key, value, headers, partition }: Dra
   const members = [
     ...(hasKey ? [`"key":${jsonOf(key)}`] : []),
     `"value":${jsonOf(value)}`,
+    ...formatOf("key", key),
+    ...formatOf("value", value),
     ...(headers.length === 0 ? [] : [`"headers":{${headers.map((header) => `${JSON.stringify(header.name)}:${jsonOf(header.value)}`).join(",")}}`]),
     ...(place === "" ? [] : [`"partition":${/^\d+$/.test(place) ? place : JSON.stringify(place)}`]),
   ];

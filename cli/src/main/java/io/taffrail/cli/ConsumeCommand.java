@@ -127,7 +127,7 @@ final class ConsumeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (!isAsStored) {
-            shown = new ShownRecords(new ClusterSchemas(cluster));
+            shown = new ShownRecords(new ClusterSchemas(cluster), !output.isJson());
         }
         var format = new RecordFormat(pattern);
         translateOffset();

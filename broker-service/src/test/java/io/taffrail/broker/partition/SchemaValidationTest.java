@@ -14,13 +14,18 @@ import io.taffrail.broker.storage.validation.RecordFault;
 import io.taffrail.kernel.config.SchemaConfigs;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
+import io.taffrail.protocol.records.RecordHeader;
 import io.taffrail.schema.RecordId;
 import io.taffrail.schema.RegistryEntry.SchemaRemoved;
+import io.taffrail.schema.SchemaContent;
+import io.taffrail.schema.SchemaType;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -221,6 +226,44 @@ class SchemaValidationTest {
         news.complete(true);
         assertThat(heard).containsExactly("other at 0");
         assertThat(broker.partition().view().log().endOffset()).isEqualTo(1);
+    }
+
+    @Test
+    void aSchemaIdInAHeaderTakesPrecedenceOverThePrefix() {
+        String schema = "{\"type\":\"record\",\"name\":\"shop.Order\"}";
+        registry.register("other-value", NEW, "\"long\"", false);
+        UUID guid = new SchemaContent(SchemaType.AVRO, schema, List.of(), null, null).guid();
+        byte[] byGuid =
+                ByteBuffer.allocate(17)
+                        .put((byte) 1)
+                        .putLong(guid.getMostSignificantBits())
+                        .putLong(guid.getLeastSignificantBits())
+                        .array();
+        sendWithHeader("guid", text("bare"), byGuid);
+        sendWithHeader("id", text("bare"), value(KNOWN));
+        sendWithHeader("foreign", value(KNOWN), value(NEW));
+        registryLoop.fireTimers();
+        byGuid[1]++;
+        sendWithHeader("unknown", text("bare"), byGuid);
+        registryLoop.fireTimers();
+        sendWithHeader("malformed", text("bare"), text("1"));
+        assertThat(heard)
+                .containsExactly(
+                        "guid at 0",
+                        "id at 1",
+                        "foreign INVALID_RECORD",
+                        "unknown INVALID_RECORD",
+                        "malformed INVALID_RECORD");
+    }
+
+    private void sendWithHeader(String name, byte[] value, byte[] header) {
+        var batch = new BatchWriter(Compression.GZIP, 1 << 20);
+        batch.append(
+                TestLog.NOW_MS,
+                null,
+                value,
+                List.of(new RecordHeader("__value_schema_id", header)));
+        append(name, batch, null);
     }
 
     @Test

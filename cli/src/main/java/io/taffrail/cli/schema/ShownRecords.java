@@ -2,6 +2,7 @@ package io.taffrail.cli.schema;
 
 import io.taffrail.schema.RecordId;
 import io.taffrail.schema.SchemaHeader;
+import io.taffrail.schema.format.GivenData;
 import io.taffrail.schema.format.Misfit;
 import io.taffrail.schema.format.ParsedSchema;
 import io.taffrail.schema.format.RecordCodec.Unions;
@@ -11,8 +12,16 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Shows keys and values that have a schema as the JSON or the text that they stand for. */
-public record ShownRecords(ClusterSchemas schemas) {
+/**
+ * Shows keys and values that have a schema as the JSON or the text that they stand for.
+ *
+ * @param isForInput whether to quote strings that {@code produce} would otherwise misread
+ */
+public record ShownRecords(ClusterSchemas schemas, boolean isForInput) {
+
+    public ShownRecords(ClusterSchemas schemas) {
+        this(schemas, false);
+    }
 
     /** The record as it is to be shown; all but its key and value is that of the stored one. */
     public ConsumerRecord<byte[], byte[]> show(ConsumerRecord<byte[], byte[]> stored) {
@@ -53,11 +62,14 @@ public record ShownRecords(ClusterSchemas schemas) {
         int from = header == null ? RecordId.SIZE_BYTES : 0;
         try {
             byte[] json = schema.codec().decode(payload, from, payload.length, Unions.PLAIN);
-            return json.length > 0 && json[0] == '"'
-                    ? JsonMapper.shared()
+            if (json.length == 0 || json[0] != '"') {
+                return json;
+            }
+            byte[] text =
+                    JsonMapper.shared()
                             .readValue(json, String.class)
-                            .getBytes(StandardCharsets.UTF_8)
-                    : json;
+                            .getBytes(StandardCharsets.UTF_8);
+            return isForInput && !new GivenData(schema).needsNoQuotes(text) ? json : text;
         } catch (Misfit e) {
             return data;
         }

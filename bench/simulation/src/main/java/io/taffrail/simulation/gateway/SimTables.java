@@ -52,7 +52,9 @@ final class SimTables implements Scheduler, ConditionalWriter {
         this.leaders = new SimLeaders(calls.world(), calls, gateway::image);
         var clock = new SimClock(calls.world().scheduler());
         var space = new IndexSpace(HEAP_BYTES, SimTables::file, BYTES_MAX);
-        var tables = new Tables(gateway, gateway.client, _ -> true, space, clock, this);
+        var tables =
+                new Tables(
+                        gateway, gateway.client, _ -> true, KnownSchemas.NONE, space, clock, this);
         var limits = new ProducerLimits(BYTES_MAX, FOLLOWERS_WAIT_MS, deliveryMs);
         reader = new TableReader(tables, gateway.client, KnownSchemas.NONE, this);
         transactions = new OpenTransactions(gateway.client, this);

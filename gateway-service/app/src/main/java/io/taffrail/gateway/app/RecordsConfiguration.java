@@ -166,11 +166,13 @@ class RecordsConfiguration {
             ClusterMetadata metadata,
             PartitionReader reader,
             TopicDirectory topics,
+            DoorSchemas schemas,
             GatewayTime time) {
         return new Tables(
                 metadata,
                 reader,
                 topics::isCompacted,
+                schemas.known(),
                 config.tableSpace(),
                 time.clock(),
                 Scheduler.SYSTEM);

@@ -9,6 +9,7 @@ import java.net.http.HttpResponse;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /** Transcripts of both versions of Confluent's REST proxy with schemas. */
@@ -167,5 +168,12 @@ class ProxySchemasTest {
                                         "application/json")
                                 .body())
                 .contains("\"successes\":[{\"id\":\"1\"", reported);
+    }
+
+    @Nested
+    class Generated extends GeneratedRoundTrips {
+        Generated() {
+            super(gateway, http);
+        }
     }
 }

@@ -13,6 +13,7 @@ import java.util.Base64;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -296,5 +297,12 @@ class SchemaDoorTest {
                 .contains("orderId is \\\"x\\\"");
         assertThat(http.records("events"))
                 .contains("\"value\":{\"orderId\":2,", "\"ce_id\":\"8\",\"ce_source\":\"/shop\"");
+    }
+
+    @Nested
+    class Selection extends SchemaSelection {
+        Selection() {
+            super(gateway, http);
+        }
     }
 }

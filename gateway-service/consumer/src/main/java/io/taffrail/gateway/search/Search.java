@@ -217,7 +217,7 @@ public final class Search implements AutoCloseable {
 
     private boolean counts(TopicPartition partition, BatchReader record) {
         TablePart table = table(partition);
-        return table == null || table.isCurrent(record.key(), record.offset());
+        return table == null || table.isCurrent(record);
     }
 
     private @Nullable TablePart table(TopicPartition partition) {

@@ -36,7 +36,7 @@ final class LatestOnly {
             var passing = new BitSet(chunk.recordCount());
             chunk.walk((index, record) -> {
                 long offset = record.offset();
-                boolean isLatest = table.isCurrent(record.key(), offset);
+                boolean isLatest = table.isCurrent(record);
                 passing.set(index, isLatest || isOverAt(offset));
             });
             latest = passing;

@@ -209,7 +209,7 @@ public final class RecordEncoder {
                 of.readBeside(json);
             } else {
                 out.raw(json);
-                of.read();
+                of.readAs(json);
             }
         } catch (Misfit e) {
             base64(data.array(), data.position(), data.limit());

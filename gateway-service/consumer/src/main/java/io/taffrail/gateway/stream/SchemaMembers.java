@@ -4,6 +4,7 @@ import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.schema.DataDecoder;
 import io.taffrail.schema.RecordId;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,12 +13,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class SchemaMembers {
 
+    private static final byte[] BASE64 = "{\"base64\":\"".getBytes(StandardCharsets.US_ASCII);
+
     private final String name;
     private final byte[] idMember;
     private final byte[] jsonMember;
     private final DataDecoder decoder;
     private int schemaId = RecordId.NONE;
     private byte @Nullable [] json;
+
+    /** Whether the decoded JSON would be taken for stored bytes when it is posted again. */
+    private boolean isLikeBytes;
 
     /**
      * @param name key or value
@@ -42,8 +48,16 @@ final class SchemaMembers {
     }
 
     /** The record's data was read by the decoder's last schema. */
-    void read() {
+    private void read() {
         schemaId = decoder.schemaId();
+    }
+
+    /** The same for JSON that stands in place of the data. */
+    void readAs(byte[] itsJson) {
+        read();
+        isLikeBytes =
+                itsJson.length > BASE64.length
+                        && Arrays.equals(itsJson, 0, BASE64.length, BASE64, 0, BASE64.length);
     }
 
     /** The same, and the JSON does not stand where the data does. */
@@ -57,6 +71,10 @@ final class SchemaMembers {
         if (schemaId != RecordId.NONE) {
             out.raw(idMember).number(schemaId);
             schemaId = RecordId.NONE;
+        }
+        if (isLikeBytes) {
+            out.raw(member("_format")).string("json");
+            isLikeBytes = false;
         }
         if (json != null) {
             out.raw(jsonMember).raw(json);

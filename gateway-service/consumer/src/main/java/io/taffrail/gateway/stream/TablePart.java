@@ -1,6 +1,7 @@
 package io.taffrail.gateway.stream;
 
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.protocol.records.BatchReader;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,10 @@ public interface TablePart {
     long latestOffset(@Nullable ByteBuffer key);
 
     /** Whether the record is its key's latest in all partitions that were opened together. */
-    boolean isCurrent(@Nullable ByteBuffer key, long offset);
+    boolean isCurrent(BatchReader record);
+
+    /** Whether the record has that key, possibly with another version of the key's schema. */
+    boolean hasKey(BatchReader record, ByteBuffer key);
 
     /** The present state of all partitions that were opened together. */
     Snapshot snapshot();

@@ -26,7 +26,7 @@ public record KeyLookup(List<TableRecord> records, Map<TopicPartition, TablePart
         return new KeyLookup(
                 records.stream()
                         .filter(each ->
-                                keys.stream().anyMatch(key -> Arrays.equals(key, each.key())))
+                                keys.stream().anyMatch(key -> Arrays.equals(key, each.candidate())))
                         .toList(),
                 tables);
     }

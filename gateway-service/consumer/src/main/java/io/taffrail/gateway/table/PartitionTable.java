@@ -2,6 +2,7 @@ package io.taffrail.gateway.table;
 
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.table.LatestRecords.Entry;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
@@ -48,14 +49,14 @@ final class PartitionTable {
      * @param keepsTombstones whether other partitions may have records that a tombstone deletes
      * @return false when there is no memory for its keys
      */
-    synchronized boolean take(Read.Records records, boolean keepsTombstones)
+    synchronized boolean take(Read.Records records, boolean keepsTombstones, KeyVersions keys)
             throws CorruptBatchException {
         if (isOver) {
             return true;
         }
         boolean[] fits = {true};
         isComplete = false;
-        records.forEach(record -> fits[0] = take(record, keepsTombstones));
+        records.forEach(record -> fits[0] = take(record, keepsTombstones, keys));
         isComplete = fits[0];
         if (fits[0]) {
             readUpTo(records.nextOffset());
@@ -63,12 +64,12 @@ final class PartitionTable {
         return fits[0];
     }
 
-    private boolean take(BatchReader record, boolean keepsTombstones) {
+    private boolean take(BatchReader record, boolean keepsTombstones, KeyVersions keys) {
         ByteBuffer key = record.key();
         if (key == null) {
             return true;
         }
-        KeyHash hash = KeyHash.of(key);
+        KeyHash hash = KeyHash.of(keys.identity(key, record));
         preserve(hash);
         boolean isTombstone = record.valueLength() < 0;
         if (isTombstone && !keepsTombstones) {

@@ -14,10 +14,15 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.protocol.records.CorruptBatchException;
+import io.taffrail.protocol.records.LastHeader;
+import io.taffrail.schema.SchemaHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -70,7 +75,8 @@ public final class TableReader {
     }
 
     /** Where a record should be. */
-    private record Place(UUID topicId, TopicPartition partition, long offset, byte[] key) {}
+    private record Place(
+            UUID topicId, TopicPartition partition, long offset, byte[] key, TablePart table) {}
 
     /**
      * @param partitions all of the topic
@@ -150,10 +156,12 @@ public final class TableReader {
             UUID topicId, Map<TopicPartition, TablePart> parts, List<byte[]> keys) {
         List<Place> places = new ArrayList<>();
         parts.forEach((partition, table) -> {
+            Set<Long> offsets = new HashSet<>();
             for (byte[] key : keys) {
                 long offset = table.latestOffset(ByteBuffer.wrap(key));
-                if (offset != TablePart.NONE) {
-                    places.add(new Place(topicId, partition, offset, key));
+                // The encodings of one key with several schema versions share a row.
+                if (offset != TablePart.NONE && offsets.add(offset)) {
+                    places.add(new Place(topicId, partition, offset, key, table));
                 }
             }
         });
@@ -207,13 +215,15 @@ public final class TableReader {
                 boolean isIt =
                         index == 0
                                 && record.offset() == place.offset()
-                                && ByteBuffer.wrap(place.key()).equals(record.key());
+                                && place.table().hasKey(record, ByteBuffer.wrap(place.key()));
                 if (isIt) {
                     found[0] =
                             new TableRecord(
                                     place.topicId(),
                                     place.partition(),
                                     place.offset(),
+                                    Objects.requireNonNull(copy(record.key())),
+                                    copy(LastHeader.of(record, SchemaHeader.nameBytes(true))),
                                     place.key(),
                                     record.timestamp(),
                                     chunk);
@@ -223,5 +233,11 @@ public final class TableReader {
         } catch (CorruptBatchException e) {
             return Answer.refused(Rejection.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
         }
+    }
+
+    private static byte @Nullable [] copy(@Nullable ByteBuffer bytes) {
+        return bytes == null
+                ? null
+                : ByteBuffer.allocate(bytes.remaining()).put(bytes.duplicate()).array();
     }
 }

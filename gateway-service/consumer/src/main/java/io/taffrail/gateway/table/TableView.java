@@ -2,8 +2,10 @@ package io.taffrail.gateway.table;
 
 import io.taffrail.gateway.keys.Murmur2;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.gateway.table.LatestRecords.Entry;
+import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.KeyHash;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -19,13 +21,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class TableView {
     private final int partitionCount;
+    private final KeyVersions keys;
     private final Runnable onUse;
     private final List<Part> parts = new ArrayList<>();
 
     /**
      * @param partitionCount of the topic
      */
-    TableView(int partitionCount, Runnable onUse) {
+    TableView(int partitionCount, KeyVersions keys, Runnable onUse) {
+        this.keys = keys;
         this.partitionCount = partitionCount;
         this.onUse = onUse;
     }
@@ -79,30 +83,41 @@ final class TableView {
 
         @Override
         public long latestOffset(@Nullable ByteBuffer key) {
-            Entry own = record(key);
-            return key == null || own == null || isSuperseded(key, own, false)
+            onUse.run();
+            if (key == null) {
+                return NONE;
+            }
+            KeyHash hash = KeyHash.of(keys.identity(key, null));
+            Entry own = entries.apply(hash);
+            return own == null || own.isTombstone() || isSuperseded(key, hash, own, false)
                     ? NONE
                     : own.offset();
         }
 
         @Override
-        public boolean isCurrent(@Nullable ByteBuffer key, long offset) {
-            Entry own = record(key);
-            return key != null
-                    && own != null
-                    && own.offset() == offset
-                    && !isSuperseded(key, own, true);
+        public boolean isCurrent(BatchReader record) {
+            ByteBuffer key = record.key();
+            onUse.run();
+            if (key == null) {
+                return false;
+            }
+            KeyHash hash = KeyHash.of(keys.identity(key, record));
+            Entry own = entries.apply(hash);
+            return own != null
+                    && !own.isTombstone()
+                    && own.offset() == record.offset()
+                    && !isSuperseded(key, hash, own, true);
         }
 
-        private @Nullable Entry record(@Nullable ByteBuffer key) {
-            onUse.run();
-            Entry entry = key == null ? null : entries.apply(KeyHash.of(key));
-            return entry == null || entry.isTombstone() ? null : entry;
+        @Override
+        public boolean hasKey(BatchReader record, ByteBuffer key) {
+            ByteBuffer stored = record.key();
+            return stored != null && keys.identity(stored, record).equals(keys.identity(key, null));
         }
 
         /** Whether another partition has a newer tombstone, or if wanted a newer record. */
-        private boolean isSuperseded(ByteBuffer key, Entry own, boolean byRecordsToo) {
-            KeyHash hash = KeyHash.of(key);
+        private boolean isSuperseded(
+                ByteBuffer key, KeyHash hash, Entry own, boolean byRecordsToo) {
             for (Part part : parts) {
                 Entry other = part == this ? null : part.entries.apply(hash);
                 if (other == null) {
@@ -132,6 +147,10 @@ final class TableView {
 
         /** A deleted key is created again there, and must be visible whatever its timestamp. */
         private boolean isDefaultPartition(ByteBuffer key) {
+            // With several schema versions, each of the key's encodings has its own partition.
+            if (keys.ids().size() > 1) {
+                return false;
+            }
             byte[] bytes = new byte[key.remaining()];
             key.get(key.position(), bytes);
             return Murmur2.partition(bytes, partitionCount) == partition.partition();
@@ -139,7 +158,7 @@ final class TableView {
 
         @Override
         public Snapshot snapshot() {
-            var view = new TableView(partitionCount, onUse);
+            var view = new TableView(partitionCount, keys, onUse);
             List<PartitionTable.Snapshot> snapshots = new ArrayList<>();
             for (Part part : parts) {
                 PartitionTable.Snapshot snapshot = part.table.snapshot();

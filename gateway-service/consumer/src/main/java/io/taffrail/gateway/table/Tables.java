@@ -6,6 +6,8 @@ import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.schema.KeyVersions;
+import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.gateway.stream.TableSource;
 import io.taffrail.kernel.fault.Rejected;
@@ -38,6 +40,7 @@ public final class Tables implements TableSource, AutoCloseable {
     private final ClusterMetadata metadata;
     private final PartitionReader reader;
     private final Predicate<String> isCompacted;
+    private final KnownSchemas schemas;
     private final TableMemory memory;
     private final IndexSpace space;
     private final Clock clock;
@@ -56,9 +59,11 @@ public final class Tables implements TableSource, AutoCloseable {
             ClusterMetadata metadata,
             PartitionReader reader,
             Predicate<String> isCompacted,
+            KnownSchemas schemas,
             IndexSpace space,
             Clock clock,
             Scheduler scheduler) {
+        this.schemas = schemas;
         this.space = space;
         this.metadata = metadata;
         this.reader = reader;
@@ -161,19 +166,23 @@ public final class Tables implements TableSource, AutoCloseable {
         return metadata.topic(name.topic())
                 .flatMap(topic ->
                         isCompacted.test(name.topic())
-                                ? Answer.of(tableOf(name, topic))
+                                ? KeyVersions.of(schemas, name.topic())
+                                        .map(keys -> tableOf(name, topic, keys))
                                 : Answer.refused(notCompacted(name.topic())));
     }
 
-    private TopicTable tableOf(Name name, TopicImage topic) {
+    private TopicTable tableOf(Name name, TopicImage topic, KeyVersions keys) {
         TopicTable known;
         TopicTable next;
         synchronized (tables) {
             known = tables.get(name);
-            if (known != null && known.topicId().equals(topic.id()) && !known.isOver()) {
+            if (known != null
+                    && known.topicId().equals(topic.id())
+                    && known.hasKeys(keys)
+                    && !known.isOver()) {
                 return known;
             }
-            next = newTable(topic, name.isolation());
+            next = newTable(topic, keys, name.isolation());
             tables.put(name, next);
         }
         if (known != null) {
@@ -182,10 +191,11 @@ public final class Tables implements TableSource, AutoCloseable {
         return next;
     }
 
-    private TopicTable newTable(TopicImage topic, Isolation isolation) {
+    private TopicTable newTable(TopicImage topic, KeyVersions keys, Isolation isolation) {
         return new TopicTable(
                 topic,
                 () -> partitions(topic.name()),
+                keys,
                 room,
                 reader.of(isolation),
                 clock,

@@ -5,6 +5,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
@@ -42,6 +43,7 @@ final class TopicTable {
     private final UUID topicId;
     private final String topic;
     private final Supplier<List<TopicPartition>> all;
+    private final KeyVersions keys;
     private final Room room;
     private final Clock clock;
     private final Scheduler scheduler;
@@ -83,6 +85,7 @@ final class TopicTable {
     TopicTable(
             TopicImage topic,
             Supplier<List<TopicPartition>> all,
+            KeyVersions keys,
             Room room,
             PartitionReader reader,
             Clock clock,
@@ -90,6 +93,7 @@ final class TopicTable {
         this.topicId = topic.id();
         this.topic = topic.name();
         this.all = all;
+        this.keys = keys;
         this.room = room;
         this.clock = clock;
         this.scheduler = scheduler;
@@ -99,6 +103,11 @@ final class TopicTable {
 
     UUID topicId() {
         return topicId;
+    }
+
+    /** The index depends on the key schemas, so it is rebuilt when they change. */
+    boolean hasKeys(KeyVersions current) {
+        return keys.ids().equals(current.ids());
     }
 
     /** Starts to read the partition when it is first needed. */
@@ -124,7 +133,8 @@ final class TopicTable {
     void take(Read.Records records) {
         try {
             boolean keepsTombstones = hasSeveralPartitions();
-            if (!partition(records.partition()).take(records, keepsTombstones) && !isEnded()) {
+            if (!partition(records.partition()).take(records, keepsTombstones, keys)
+                    && !isEnded()) {
                 isTooLarge = true;
                 fail(tooManyKeys());
             }
@@ -317,7 +327,7 @@ final class TopicTable {
         if (why != null) {
             return Answer.refused(why);
         }
-        var view = new TableView(Math.max(1, until.size()), this::markUsed);
+        var view = new TableView(Math.max(1, until.size()), keys, this::markUsed);
         for (TopicPartition each : wanted) {
             PartitionTable partition = partition(each);
             long position = partition.position();

@@ -10,6 +10,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
@@ -42,6 +43,7 @@ class TablesTest {
                 cluster,
                 cluster,
                 topic -> !topic.equals("events"),
+                KnownSchemas.NONE,
                 IndexSpace.onHeap(bytesMax),
                 Clock.system(),
                 scheduler);

@@ -142,7 +142,15 @@ public final class RecordMatcher {
                 BytesTest value = new ValueTest(at)::holds;
                 BytesTest test =
                         at.operator() == Operator.EQUAL ? near(at.operand(), false, value) : value;
-                yield record -> holds(values.json(record.value(), record), test);
+                var typed = new SchemaValueTest(at);
+                yield record -> {
+                    ByteBuffer stored = record.value();
+                    ByteBuffer json = values.json(stored, record);
+                    return json == null || json == stored
+                            ? holds(stored, test)
+                            : json.hasRemaining()
+                                    && typed.holds(values.schema().schema().codec(), json);
+                };
             }
             case HasText has -> {
                 BytesTest test = near(has.text(), true, new TextSearch(has.text())::isIn);

@@ -3,13 +3,16 @@ package io.taffrail.gateway.filter;
 import io.taffrail.gateway.filter.Condition.ValueAt;
 import io.taffrail.gateway.json.JsonScanner;
 import io.taffrail.gateway.json.JsonText;
+import io.taffrail.schema.format.FieldQuery;
+import io.taffrail.schema.format.FieldQuery.Kind;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Compares what stands at a JSON pointer. {@code =} compares the text as it is written. The other
- * operators compare numbers as numbers, and strings as text. Immutable.
+ * operators compare numbers as numbers, and strings as text. A schema can ask for a numeric
+ * comparison with every operator. Immutable.
  */
 final class ValueTest {
 
@@ -18,22 +21,56 @@ final class ValueTest {
     private final byte[] operand;
     private final @Nullable ExactNumber number;
 
+    private final Kind kind;
+
     ValueTest(ValueAt condition) {
-        this.place = condition.pointer().finder();
-        this.operator = condition.operator();
-        this.operand = condition.operand().getBytes(StandardCharsets.UTF_8);
-        this.number = operator == Operator.EQUAL ? null : ExactNumber.parse(condition.operand());
+        this(
+                condition.operator(),
+                new FieldQuery(condition.pointer().steps(), condition.operand(), Kind.TEXT));
+    }
+
+    ValueTest(Operator operator, FieldQuery query) {
+        this.place = new JsonPointer(query.path()).finder();
+        this.operator = operator;
+        this.operand = query.operand().getBytes(StandardCharsets.UTF_8);
+        this.kind = query.kind();
+        this.number =
+                operator == Operator.EQUAL && kind == Kind.TEXT
+                        ? null
+                        : ExactNumber.parse(query.operand());
     }
 
     boolean holds(byte[] value, int from, int to) {
-        if (!JsonScanner.isJson(value, from, to)) {
-            return false;
-        }
+        return JsonScanner.isJson(value, from, to) && Boolean.TRUE.equals(test(value, from, to));
+    }
+
+    /** Returns null if the valid JSON has no value of the expected kind at the pointer. */
+    @Nullable Boolean test(byte[] value, int from, int to) {
         int start = place.find(value, from, to);
         if (start == JsonPointer.NOT_THERE) {
-            return false;
+            return null;
         }
         int end = JsonScanner.endOfValue(value, start, to);
+        if (kind == Kind.TEXT) {
+            return holdsAt(value, start, end);
+        }
+        Integer order =
+                kind == Kind.NUMBER
+                        ? numericOrder(value, start, end)
+                        : timeOrder(value, start, end);
+        return order == null ? null : operator.holds(order);
+    }
+
+    private @Nullable Integer timeOrder(byte[] json, int start, int end) {
+        if (number == null || json[start] != '"') {
+            return null;
+        }
+        String text = new String(JsonText.contentOf(json, start, end), StandardCharsets.UTF_8);
+        byte[] seconds = kind.number(text).getBytes(StandardCharsets.UTF_8);
+        return number.order(seconds, 0, seconds.length);
+    }
+
+    private boolean holdsAt(byte[] value, int start, int end) {
         return switch (operator) {
             case EQUAL -> isOperand(value, start, end);
             case NOT_EQUAL -> {

@@ -3,8 +3,11 @@ package io.taffrail.gateway.schema;
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.schema.RecordId;
+import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.format.GivenData;
+import io.taffrail.schema.format.GivenData.Notation;
 import io.taffrail.schema.format.Misfit;
+import io.taffrail.schema.format.RecordCodec.Unions;
 
 /** Writes keys or values with one schema. Immutable; any thread. */
 public final class DataEncoder implements DataForm {
@@ -28,17 +31,19 @@ public final class DataEncoder implements DataForm {
     }
 
     @Override
-    public byte[] encode(byte[] data) throws Misfit {
-        int id = RecordId.of(data, 0, data.length);
+    public byte[] encode(byte[] data, Notation notation) throws Misfit {
+        int id = EncodedData.prefixId(data, notation);
         if (id != RecordId.NONE) {
             encoded.require(id, data);
             return data;
         }
         try {
-            return withId(given.encode(data, RecordId.SIZE_BYTES));
+            return withId(given.encode(data, notation, RecordId.SIZE_BYTES));
         } catch (Misfit e) {
             JsonFault fault =
-                    GivenData.beginsAsJson(data) ? JsonFault.of(data, 0, data.length) : null;
+                    notation != Notation.STRING && GivenData.beginsAsJson(data)
+                            ? JsonFault.of(data, 0, data.length)
+                            : null;
             throw fault == null
                     ? misfit(schema.id(), e)
                     : new Misfit("is not valid JSON at " + fault);
@@ -46,15 +51,22 @@ public final class DataEncoder implements DataForm {
     }
 
     @Override
+    public void require(SchemaHeader header, byte[] data) throws Misfit {
+        encoded.require(header, data);
+    }
+
+    @Override
     public byte[] text(byte[] data) {
         return encoded.text(data);
     }
 
-    /** Encodes JSON, and nothing else. */
+    /** Encodes JSON as Confluent's routes define it, which for Avro is Avro's JSON encoding. */
     public byte[] ofJson(byte[] json) throws Misfit {
         try {
             return withId(
-                    schema.schema().codec().encode(json, 0, json.length, RecordId.SIZE_BYTES));
+                    schema.schema()
+                            .codec()
+                            .encode(json, 0, json.length, RecordId.SIZE_BYTES, Unions.TAGGED));
         } catch (Misfit e) {
             throw misfit(schema.id(), e);
         }

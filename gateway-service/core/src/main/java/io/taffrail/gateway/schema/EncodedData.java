@@ -2,6 +2,8 @@ package io.taffrail.gateway.schema;
 
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.schema.RecordId;
+import io.taffrail.schema.SchemaHeader;
+import io.taffrail.schema.format.GivenData.Notation;
 import io.taffrail.schema.format.Misfit;
 import io.taffrail.schema.format.RecordCodec.Unions;
 import java.nio.ByteBuffer;
@@ -21,6 +23,22 @@ public record EncodedData(KnownSchemas schemas, SchemaNeed need, String subject)
         return text == null ? data : Arrays.copyOf(text.array(), text.limit());
     }
 
+    /** A JSON string is text even if it starts with a zero byte. */
+    static int prefixId(byte[] data, Notation notation) {
+        return notation == Notation.STRING ? RecordId.NONE : RecordId.of(data, 0, data.length);
+    }
+
+    void require(SchemaHeader header, byte[] data) throws Misfit {
+        KnownSchema schema = schemas.byHeader(header);
+        if (schema == null) {
+            throw new Misfit(
+                    "has the unknown schema "
+                            + header.label()
+                            + " in a header: register the schema first, or remove the header");
+        }
+        require(schema, header.payload(data, 0, data.length), 0, true);
+    }
+
     /**
      * @param id with which the data begins
      */
@@ -32,6 +50,12 @@ public record EncodedData(KnownSchemas schemas, SchemaNeed need, String subject)
                             + id
                             + ": register the schema first, or send JSON");
         }
+        require(schema, data, RecordId.SIZE_BYTES, need != SchemaNeed.NONE);
+    }
+
+    private void require(KnownSchema schema, byte[] data, int from, boolean isDecoded)
+            throws Misfit {
+        int id = schema.id();
         if (need == SchemaNeed.OF_TOPIC && !schemas.isOf(subject, id)) {
             throw new Misfit(
                     "has schema "
@@ -40,11 +64,9 @@ public record EncodedData(KnownSchemas schemas, SchemaNeed need, String subject)
                             + subject
                             + ": register it there");
         }
-        if (need != SchemaNeed.NONE) {
+        if (isDecoded) {
             try {
-                schema.schema()
-                        .codec()
-                        .decode(data, RecordId.SIZE_BYTES, data.length, Unions.PLAIN);
+                schema.schema().codec().decode(data, from, data.length, Unions.PLAIN);
             } catch (Misfit e) {
                 throw DataEncoder.misfit(id, e);
             }

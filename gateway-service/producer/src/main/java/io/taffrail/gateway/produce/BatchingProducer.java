@@ -56,7 +56,7 @@ public final class BatchingProducer {
             Clock clock,
             Loop timers,
             RandomGenerator random) {
-        this.forms = new RecordForms(schemas, topics::schemaNeeds);
+        this.forms = new RecordForms(schemas, topics::schemaNeeds, topics::isCompacted);
         this.topics = topics;
         this.writer = writer;
         this.producerIds = new ProducerIds(admin::newProducerId);
@@ -202,7 +202,7 @@ public final class BatchingProducer {
             RecordForm form,
             NewRecord record,
             int recordBytesMax) {
-        Rejected objection = form.objection(sender, record.key());
+        Rejected objection = form.objection(sender, record);
         if (objection != null) {
             return Answer.refused(objection);
         }

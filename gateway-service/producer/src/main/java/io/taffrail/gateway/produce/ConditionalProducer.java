@@ -69,7 +69,7 @@ public final class ConditionalProducer {
             NewRecord record,
             int recordBytesMax,
             AppendCondition condition) {
-        Rejected objection = form.objection(sender, record.key());
+        Rejected objection = form.objection(sender, record);
         if (objection == null && record.batchBytes() > recordBytesMax) {
             objection = BatchingProducer.tooLarge(topic, record.batchBytes(), recordBytesMax);
         }

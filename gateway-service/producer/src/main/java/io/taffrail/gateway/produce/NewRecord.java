@@ -1,7 +1,9 @@
 package io.taffrail.gateway.produce;
 
+import io.taffrail.gateway.schema.DataOrigin;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.RecordHeader;
+import io.taffrail.schema.SchemaHeader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,15 +19,74 @@ public record NewRecord(
         byte @Nullable [] value,
         List<RecordHeader> headers,
         int partition,
-        long timestampMs) {
+        long timestampMs,
+        DataOrigin keyOrigin,
+        DataOrigin valueOrigin) {
 
     public static final int ANY_PARTITION = -1;
 
     /** The memory that a waiting record takes beside its own bytes. */
     private static final int OVERHEAD_BYTES = 64;
 
+    /** A record whose request states nothing about its data, or that is already encoded. */
+    public NewRecord(
+            byte @Nullable [] key,
+            byte @Nullable [] value,
+            List<RecordHeader> headers,
+            int partition,
+            long timestampMs) {
+        this(key, value, headers, partition, timestampMs, DataOrigin.UNSTATED, DataOrigin.UNSTATED);
+    }
+
     public NewRecord withPartition(int otherPartition) {
-        return new NewRecord(key, value, headers, otherPartition, timestampMs);
+        return new NewRecord(
+                key, value, headers, otherPartition, timestampMs, keyOrigin, valueOrigin);
+    }
+
+    /** The same record, whose request declares the value to be JSON. */
+    public NewRecord withJsonValue() {
+        return new NewRecord(
+                key, value, headers, partition, timestampMs, keyOrigin, DataOrigin.JSON);
+    }
+
+    /** The same record with an encoded key or value. */
+    NewRecord withEncoded(boolean isKey, byte[] data, List<RecordHeader> newHeaders) {
+        return isKey
+                ? new NewRecord(
+                        data,
+                        value,
+                        newHeaders,
+                        partition,
+                        timestampMs,
+                        DataOrigin.UNSTATED,
+                        valueOrigin)
+                : new NewRecord(
+                        key,
+                        data,
+                        newHeaders,
+                        partition,
+                        timestampMs,
+                        keyOrigin,
+                        DataOrigin.UNSTATED);
+    }
+
+    /** A schema id in a header would override the prefix that encoding adds. */
+    List<RecordHeader> headersWithoutSchema(boolean isKey) {
+        return schemaHeader(isKey) == null
+                ? headers
+                : headers.stream()
+                        .filter(each -> !each.key().equals(SchemaHeader.name(isKey)))
+                        .toList();
+    }
+
+    /** The schema id in the headers for the key or the value, or null. */
+    @Nullable SchemaHeader schemaHeader(boolean isKey) {
+        for (int i = headers.size() - 1; i >= 0; i--) {
+            if (headers.get(i).key().equals(SchemaHeader.name(isKey))) {
+                return SchemaHeader.parse(headers.get(i).value());
+            }
+        }
+        return null;
     }
 
     /** The size that the broker compares with {@code max.message.bytes}. */

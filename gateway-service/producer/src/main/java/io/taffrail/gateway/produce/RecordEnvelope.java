@@ -6,7 +6,10 @@ import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.json.JsonObject;
 import io.taffrail.gateway.json.LenientBase64;
 import io.taffrail.gateway.json.Timestamps;
+import io.taffrail.gateway.schema.DataOrigin;
 import io.taffrail.protocol.records.RecordHeader;
+import io.taffrail.schema.RecordId;
+import io.taffrail.schema.format.GivenData.Notation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,15 +109,21 @@ public final class RecordEnvelope {
         long timestampMs = nowMs;
         boolean hasKey = false;
         boolean hasValue = false;
+        Notation keyNotation = Notation.UNSTATED;
+        Notation valueNotation = Notation.UNSTATED;
+        int keySchemaId = RecordId.NONE;
+        int valueSchemaId = RecordId.NONE;
         String stranger = null;
         while (members.next()) {
             switch (members.name()) {
                 case "key" -> {
                     key = bytes(members, keyFormat);
+                    keyNotation = notation(members, keyFormat);
                     hasKey = true;
                 }
                 case "value" -> {
                     value = bytes(members, valueFormat);
+                    valueNotation = notation(members, valueFormat);
                     hasValue = true;
                 }
                 case "headers" -> headers = headers(members);
@@ -123,6 +132,8 @@ public final class RecordEnvelope {
                 case "timestamp" -> timestampMs = members.isNull() ? nowMs : timestamp(members);
                 case "key_format", "value_format" -> {}
                 default -> {
+                    keySchemaId = schemaId(members, "key_schema_id", keySchemaId);
+                    valueSchemaId = schemaId(members, "value_schema_id", valueSchemaId);
                     boolean isOther = members.name().equals(other);
                     stranger = stranger == null && !isOther ? members.name() : stranger;
                 }
@@ -132,7 +143,29 @@ public final class RecordEnvelope {
             requireMeant(hasKey, stranger);
         }
         return new NewRecord(
-                key, value, headerList == null ? headers : headerList, partition, timestampMs);
+                key,
+                value,
+                headerList == null ? headers : headerList,
+                partition,
+                timestampMs,
+                new DataOrigin(keyNotation, keySchemaId),
+                new DataOrigin(valueNotation, valueSchemaId));
+    }
+
+    private static int schemaId(JsonObject member, String name, int otherwise) {
+        Long id = member.name().equals(name) ? member.integer() : null;
+        return id != null && id >= 0 && id <= Integer.MAX_VALUE ? id.intValue() : otherwise;
+    }
+
+    private static Notation notation(JsonObject member, DataFormat format) {
+        if (format != DataFormat.AUTO) {
+            return format == DataFormat.JSON ? Notation.JSON : Notation.UNSTATED;
+        }
+        if (member.isString()) {
+            return Notation.STRING;
+        }
+        boolean isBytes = member.isObject() && onlyBase64Member(member.object()) != null;
+        return isBytes ? Notation.UNSTATED : Notation.JSON;
     }
 
     /** Refuses a record without a value, unless it is a tombstone. */

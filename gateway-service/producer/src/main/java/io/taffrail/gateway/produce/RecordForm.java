@@ -5,6 +5,9 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.schema.DataForm;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.schema.SchemaHeader;
+import io.taffrail.schema.format.GivenData;
+import io.taffrail.schema.format.GivenData.Notation;
 import io.taffrail.schema.format.Misfit;
 import org.jspecify.annotations.Nullable;
 
@@ -14,15 +17,24 @@ import org.jspecify.annotations.Nullable;
  * @param keys null for keys without a schema
  * @param values null for values without a schema
  * @param isDone whether the records have this form already
+ * @param originals null to ignore the schemas that records name
  */
-public record RecordForm(@Nullable DataForm keys, @Nullable DataForm values, boolean isDone) {
+public record RecordForm(
+        @Nullable DataForm keys,
+        @Nullable DataForm values,
+        boolean isDone,
+        @Nullable OriginalSchemas originals) {
 
-    /** Of a topic without schemas, which stores records as they come. */
+    /** Of a topic that stores records as they come. */
     static final RecordForm PLAIN = new RecordForm(null, null, true);
+
+    public RecordForm(@Nullable DataForm keys, @Nullable DataForm values, boolean isDone) {
+        this(keys, values, isDone, null);
+    }
 
     /** The same for a record whose key is in the log already, as it is there. */
     public RecordForm withStoredKey() {
-        return new RecordForm(null, values, isDone);
+        return new RecordForm(null, values, isDone, originals);
     }
 
     /** The same for records that {@link #encode} has made. */
@@ -32,36 +44,60 @@ public record RecordForm(@Nullable DataForm keys, @Nullable DataForm values, boo
 
     /** The record as it is stored, or why it does not fit. A missing key or value stays missing. */
     public Answer<NewRecord> encode(NewRecord record) {
+        NewRecord encoded = record;
+        if (originals != null) {
+            encoded = originals.encode(originals.encode(record, true, keys), false, values);
+        }
         if (isDone) {
-            return Answer.of(record);
+            return Answer.of(encoded);
         }
-        byte[] key = record.key();
-        byte[] value = record.value();
-        if (keys != null && key != null) {
-            try {
-                key = keys.encode(key);
-            } catch (Misfit e) {
-                return Answer.refused(misfit("key", e));
-            }
+        try {
+            encoded = encode(encoded, true, keys);
+        } catch (Misfit e) {
+            return Answer.refused(misfit("key", e));
         }
-        if (values != null && value != null) {
-            try {
-                value = values.encode(value);
-            } catch (Misfit e) {
-                return Answer.refused(misfit("value", e));
-            }
+        try {
+            return Answer.of(encode(encoded, false, values));
+        } catch (Misfit e) {
+            return Answer.refused(misfit("value", e));
         }
-        return Answer.of(
-                new NewRecord(
-                        key, value, record.headers(), record.partition(), record.timestampMs()));
     }
 
-    /** Why the sender may not write a record with that key, or null. A token names keys as text. */
-    @Nullable Rejected objection(CallerAccess sender, byte @Nullable [] key) {
-        if (sender.scope() == null || keys == null || key == null) {
+    private static NewRecord encode(NewRecord record, boolean isKey, @Nullable DataForm form)
+            throws Misfit {
+        byte[] data = isKey ? record.key() : record.value();
+        if (form == null || data == null) {
+            return record;
+        }
+        Notation notation = (isKey ? record.keyOrigin() : record.valueOrigin()).notation();
+        SchemaHeader header = notation == Notation.UNSTATED ? record.schemaHeader(isKey) : null;
+        if (header != null) {
+            try {
+                form.require(header, data);
+                return record;
+            } catch (Misfit e) {
+                // An edited copy of a record has JSON, and still the header of the original.
+                if (!GivenData.beginsAsJson(data)) {
+                    throw e;
+                }
+            }
+        }
+        return record.withEncoded(
+                isKey, form.encode(data, notation), record.headersWithoutSchema(isKey));
+    }
+
+    /** Why the sender may not write that record, or null. A token names keys as text. */
+    @Nullable Rejected objection(CallerAccess sender, NewRecord record) {
+        byte[] key = record.key();
+        if (sender.scope() == null || key == null) {
             return sender.objectionToRecord(key);
         }
-        return sender.objectionToRecord(keys.text(key));
+        // The header would make readers see another key than the one that the token allows.
+        if (record.schemaHeader(true) != null) {
+            return sender.objectionToRecord(null);
+        }
+        boolean isText = record.keyOrigin().notation() == Notation.STRING;
+        return sender.objectionToRecord(keys == null || isText ? key : keys.text(key));
     }
 
     private static Rejected misfit(String what, Misfit why) {

@@ -4,10 +4,12 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.schema.DataEncoder;
 import io.taffrail.gateway.schema.DataForm;
 import io.taffrail.gateway.schema.EncodedData;
+import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.gateway.schema.OnlyEncoded;
 import io.taffrail.gateway.schema.SchemaNeed;
+import io.taffrail.gateway.schema.StableKeys;
 import io.taffrail.gateway.schema.TopicSubjects;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.Optional;
@@ -23,27 +25,31 @@ final class RecordForms {
 
     private final KnownSchemas schemas;
     private final Function<String, SchemaNeeds> needs;
+    private final Predicate<String> isCompacted;
     private final ConcurrentHashMap<String, Topic> topics = new ConcurrentHashMap<>();
 
     /** The last form of a topic, which is made anew when its schemas or settings change. */
     private static final class Topic {
-        private final TopicSubjects subjects;
-        private volatile Last last = new Last(null, SchemaNeeds.NONE, PLAIN);
-
-        Topic(String name) {
-            this.subjects = TopicSubjects.of(name);
-        }
+        private volatile Last last = new Last(null, SchemaNeeds.NONE, false, PLAIN);
     }
 
     /**
      * @param state of what was registered then
      */
-    private record Last(@Nullable Object state, SchemaNeeds needs, Answer<RecordForm> form) {}
+    private record Last(
+            @Nullable Object state,
+            SchemaNeeds needs,
+            boolean isCompacted,
+            Answer<RecordForm> form) {}
 
     /**
      * @param needs what a topic asks for by its settings
      */
-    RecordForms(KnownSchemas schemas, Function<String, SchemaNeeds> needs) {
+    RecordForms(
+            KnownSchemas schemas,
+            Function<String, SchemaNeeds> needs,
+            Predicate<String> isCompacted) {
+        this.isCompacted = isCompacted;
         this.schemas = schemas;
         this.needs = needs;
     }
@@ -57,13 +63,17 @@ final class RecordForms {
         if (topic == null) {
             // Its schema may have been registered just now, at another gateway.
             schemas.catchUp();
-            topic = topics.computeIfAbsent(image.name(), Topic::new);
+            topic = topics.computeIfAbsent(image.name(), _ -> new Topic());
         }
         Object state = schemas.state();
         SchemaNeeds now = needs.apply(image.name());
         Last last = topic.last;
-        if (state == null || last.state() != state || !last.needs().equals(now)) {
-            last = new Last(state, now, find(topic.subjects, now));
+        boolean isTable = isCompacted.test(image.name());
+        if (state == null
+                || last.state() != state
+                || !last.needs().equals(now)
+                || last.isCompacted() != isTable) {
+            last = new Last(state, now, isTable, find(image.name(), now, isTable));
             if (last.form() instanceof Answer.Given) {
                 topic.last = last;
             }
@@ -71,7 +81,8 @@ final class RecordForms {
         return last.form();
     }
 
-    private Answer<RecordForm> find(TopicSubjects subjects, SchemaNeeds now) {
+    private Answer<RecordForm> find(String topic, SchemaNeeds now, boolean isTable) {
+        TopicSubjects subjects = TopicSubjects.of(topic);
         Answer<Optional<KnownSchema>> key = schemas.latest(subjects.key());
         if (!(key instanceof Answer.Given<Optional<KnownSchema>>(var ofKeys))) {
             return key.map(_ -> RecordForm.PLAIN);
@@ -80,14 +91,18 @@ final class RecordForms {
         if (!(value instanceof Answer.Given<Optional<KnownSchema>>(var ofValues))) {
             return value.map(_ -> RecordForm.PLAIN);
         }
-        boolean isPlain = ofKeys.isEmpty() && ofValues.isEmpty() && now.equals(SchemaNeeds.NONE);
-        return isPlain
-                ? PLAIN
-                : Answer.of(
-                        new RecordForm(
-                                form(ofKeys, now.ofKeys(), subjects.key()),
-                                form(ofValues, now.ofValues(), subjects.value()),
-                                false));
+        DataForm values = form(ofValues, now.ofValues(), subjects.value());
+        var originals = new OriginalSchemas(schemas, topic);
+        return (isTable ? KeyVersions.of(schemas, topic) : Answer.of(KeyVersions.NONE))
+                .map(versions -> {
+                    DataForm keys =
+                            versions.ids().size() > 1
+                                    ? new StableKeys(
+                                            versions,
+                                            new EncodedData(schemas, now.ofKeys(), subjects.key()))
+                                    : form(ofKeys, now.ofKeys(), subjects.key());
+                    return new RecordForm(keys, values, keys == null && values == null, originals);
+                });
     }
 
     private @Nullable DataForm form(Optional<KnownSchema> schema, SchemaNeed need, String subject) {

@@ -19,7 +19,7 @@ class RecordFormsTest {
 
     private final MemorySchemas schemas = new MemorySchemas();
     private SchemaNeeds needs = SchemaNeeds.NONE;
-    private final RecordForms forms = new RecordForms(schemas, _ -> needs);
+    private final RecordForms forms = new RecordForms(schemas, _ -> needs, _ -> false);
 
     private static TopicImage topic(boolean isInternal) {
         return new TopicImage(new UUID(1, 1), "t", isInternal, List.of());

@@ -159,7 +159,8 @@ final class ProduceEndpoint {
                                     + body.length
                                     + " bytes: omit the body or the header"));
         }
-        return ProduceRequest.of(call).record(isTombstone ? null : body, clock.nowMs());
+        NewRecord record = ProduceRequest.of(call).record(isTombstone ? null : body, clock.nowMs());
+        return ProduceRequest.typed(call, record);
     }
 
     void delete(HttpCall call, String topicName) throws IOException, InterruptedException {

@@ -37,6 +37,11 @@ public record ProduceRequest(
                 key, value, headers, partition, timestampMs == null ? nowMs : timestampMs);
     }
 
+    /** Notes whether the request declares its body, the record's value, to be JSON. */
+    static NewRecord typed(HttpCall call, NewRecord record) {
+        return call.mediaType().equals("application/json") ? record.withJsonValue() : record;
+    }
+
     static Acks acks(HttpCall call) {
         String text = call.query("acks");
         if (text == null) {

@@ -8,16 +8,12 @@ import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.json.LenientBase64;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.schema.DataEncoder;
+import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.schema.KnownSchemas;
-import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
-import io.taffrail.gateway.schema.TopicSubjects;
 import io.taffrail.gateway.table.KeyLookup;
 import io.taffrail.gateway.table.TableKey;
 import io.taffrail.gateway.table.TableReader;
-import io.taffrail.schema.format.Misfit;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -66,18 +62,9 @@ record TableKeys(String text, byte[] plain, TableKey stored) {
         return bytes;
     }
 
-    /** The key as each schema of the topic's keys writes it, the newest first. */
+    /** The key as each schema of the topic's keys encodes it. A new record gets the first. */
     private static List<byte[]> encoded(String topic, byte[] plain, KnownSchemas schemas) {
-        var versions = ReadEndpoint.orProblem(schemas.versions(TopicSubjects.of(topic).key()));
-        List<byte[]> forms = new ArrayList<>();
-        for (KnownSchema schema : versions.values()) {
-            try {
-                forms.addFirst(new DataEncoder(schemas, schema).encode(plain));
-            } catch (Misfit e) {
-                // No record with this key has that schema.
-            }
-        }
-        return forms;
+        return ReadEndpoint.orProblem(KeyVersions.of(schemas, topic)).forms(plain);
     }
 
     /** The records of the one key that the path means. Blocks. */

@@ -346,12 +346,16 @@ final class TableWrites {
                     new NewRecord(
                             key.stored().bytesAfter(latest),
                             value,
-                            options.headers(),
+                            latest == null
+                                    ? options.headers()
+                                    : latest.headersAfter(options.headers()),
                             key.stored().partitionAfter(latest, partitions.size()),
                             timestampMs == null ? clock.nowMs() : timestampMs);
             // Another form of the key would be another key.
             RecordForm now = latest == null ? form : form.withStoredKey();
-            return now.encode(RequestedEncoding.of(call, schemas).encodeValue(record));
+            return now.encode(
+                    RequestedEncoding.of(call, schemas)
+                            .encodeValue(ProduceRequest.typed(call, record)));
         }
 
         private TableWrite write(NewRecord record) throws InterruptedException {

@@ -51,7 +51,11 @@ final class AvroBasicTypes {
 
         @Override
         void read(AvroInput in, JsonGenerator json) throws Unfit {
-            json.writeBoolean(in.readByte() == 1);
+            byte value = in.readByte();
+            if (value != 0 && value != 1) {
+                throw new Unfit("the byte " + value, AvroInput.SAME_SCHEMA);
+            }
+            json.writeBoolean(value == 1);
         }
 
         @Override
@@ -137,14 +141,14 @@ final class AvroBasicTypes {
             if (named == null && !isNumber(json)) {
                 throw Unfit.at(json, expected());
             }
-            double value = named == null ? json.getDoubleValue() : named;
-            boolean isTooLarge =
-                    isFloat ? Float.isInfinite((float) value) : Double.isInfinite(value);
-            if (named == null && isTooLarge) {
+            // A float is parsed directly, since rounding twice can give its neighbour.
+            double value =
+                    named != null ? named : isFloat ? json.getFloatValue() : json.getDoubleValue();
+            if (named == null && Double.isInfinite(value)) {
                 throw Unfit.at(json, expected());
             }
             if (isFloat) {
-                out.writeFloat(named == null ? json.getFloatValue() : (float) value);
+                out.writeFloat((float) value);
             } else {
                 out.writeDouble(value);
             }

@@ -26,15 +26,67 @@ import tools.jackson.core.io.SerializedString;
  */
 final class AvroCodec implements RecordCodec {
 
-    private final AvroType root;
+    private final Schema schema;
+    private final AvroType plain;
+
+    /** Compiled on first use, since only Confluent's routes need it. */
+    private volatile @Nullable AvroType tagged;
 
     AvroCodec(Schema schema) {
-        AvroType compiled = new Compiler().compile(schema);
-        this.root = schema.getType() == Schema.Type.BYTES ? new AvroWholeBytes(compiled) : compiled;
+        this.schema = schema;
+        this.plain = compile(schema, false);
+    }
+
+    private static AvroType compile(Schema schema, boolean isTagged) {
+        AvroType compiled = new Compiler(isTagged).compile(schema);
+        return schema.getType() == Schema.Type.BYTES ? new AvroWholeBytes(compiled) : compiled;
+    }
+
+    private AvroType root(Unions unions) {
+        AvroType root = unions == Unions.PLAIN ? plain : tagged;
+        if (root == null) {
+            root = compile(schema, true);
+            tagged = root;
+        }
+        return root;
+    }
+
+    @Override
+    public Strings strings() {
+        List<Boolean> areStrings =
+                (schema.isUnion() ? schema.getTypes() : List.of(schema))
+                        .stream()
+                                .filter(type -> type.getType() != Schema.Type.NULL)
+                                .map(AvroCodec::isString)
+                                .toList();
+        if (!areStrings.contains(true)) {
+            return Strings.NEVER;
+        }
+        return areStrings.contains(false) ? Strings.SOMETIMES : Strings.ALWAYS;
+    }
+
+    private static boolean isString(Schema type) {
+        return switch (type.getType()) {
+            case STRING, ENUM -> true;
+            case BYTES, FIXED -> !(type.getLogicalType() instanceof LogicalTypes.Decimal);
+            default -> false;
+        };
+    }
+
+    @Override
+    public List<FieldQuery> queries(List<String> path, String operand) {
+        return AvroQueries.of(schema, path, operand);
     }
 
     @Override
     public byte[] encode(byte[] json, int from, int to, int reservedBytes) throws Misfit {
+        return encode(json, from, to, reservedBytes, Unions.PLAIN);
+    }
+
+    @Override
+    public byte[] encode(byte[] json, int from, int to, int reservedBytes, Unions unions)
+            throws Misfit {
+        AvroType root = root(unions);
         AvroOutput out = new AvroOutput(json, from, to, reservedBytes);
         try (JsonParser parser =
                 JsonStreams.FACTORY.createParser(
@@ -57,9 +109,9 @@ final class AvroCodec implements RecordCodec {
     @Override
     public byte[] decode(byte[] record, int from, int to, Unions unions) throws Misfit {
         JsonStreams.Output out = new JsonStreams.Output(to - from);
-        AvroInput in = new AvroInput(record, from, to, unions);
+        AvroInput in = new AvroInput(record, from, to);
         try (JsonGenerator json = out.generator()) {
-            root.read(in, json);
+            root(unions).read(in, json);
             in.finish();
         } catch (Unfit e) {
             throw e.misfit();
@@ -75,6 +127,11 @@ final class AvroCodec implements RecordCodec {
         private static final GenericData WITHOUT_CONVERSIONS = new GenericData();
 
         private final Map<String, AvroRecord> records = new HashMap<>();
+        private final boolean isTagged;
+
+        Compiler(boolean isTagged) {
+            this.isTagged = isTagged;
+        }
 
         AvroType compile(Schema schema) {
             LogicalType logical = schema.getLogicalType();
@@ -98,22 +155,23 @@ final class AvroCodec implements RecordCodec {
                 case UNION ->
                         new AvroUnion(
                                 schema.getTypes().stream().map(this::compile).toList(),
-                                schema.getTypes().stream().map(Schema::getFullName).toList());
+                                schema.getTypes().stream().map(Schema::getFullName).toList(),
+                                isTagged);
                 case RECORD -> record(schema);
             };
         }
 
-        private static @Nullable AvroType compile(Schema schema, LogicalType logical) {
+        private @Nullable AvroType compile(Schema schema, LogicalType logical) {
             if (logical instanceof LogicalTypes.Decimal decimal) {
                 int length =
                         schema.getType() == Schema.Type.FIXED
                                 ? schema.getFixedSize()
                                 : AvroBasicTypes.Octets.ANY;
                 return new AvroLogicalTypes.Decimal(
-                        decimal.getPrecision(), decimal.getScale(), length);
+                        decimal.getPrecision(), decimal.getScale(), length, isTagged);
             }
             return logical.getName().equals("uuid")
-                    ? new AvroLogicalTypes.Uuid(schema.getType() == Schema.Type.STRING)
+                    ? new AvroLogicalTypes.Uuid(schema.getType() == Schema.Type.STRING, isTagged)
                     : AvroLogicalTypes.Time.of(logical.getName());
         }
 

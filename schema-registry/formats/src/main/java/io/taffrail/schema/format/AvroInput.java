@@ -19,21 +19,14 @@ final class AvroInput {
 
     private final byte[] bytes;
     private final int end;
-    private final boolean isTagged;
     private int at;
     private int depth;
     private int emptyItems;
 
-    AvroInput(byte[] bytes, int from, int to, RecordCodec.Unions unions) {
+    AvroInput(byte[] bytes, int from, int to) {
         this.bytes = bytes;
         this.at = from;
         this.end = to;
-        this.isTagged = unions == RecordCodec.Unions.TAGGED;
-    }
-
-    /** Whether JSON is exactly as Avro's specification has it. */
-    boolean isTagged() {
-        return isTagged;
     }
 
     void enter() throws Unfit {
@@ -60,11 +53,7 @@ final class AvroInput {
         byte[] all = new byte[left.length + VARINT_BYTES_MAX];
         int length = BinaryData.encodeLong(left.length, all, 0);
         System.arraycopy(left, 0, all, length, left.length);
-        return new AvroInput(
-                all,
-                0,
-                length + left.length,
-                isTagged ? RecordCodec.Unions.TAGGED : RecordCodec.Unions.PLAIN);
+        return new AvroInput(all, 0, length + left.length);
     }
 
     byte readByte() throws Unfit {

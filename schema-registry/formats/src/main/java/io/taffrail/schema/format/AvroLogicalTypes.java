@@ -12,6 +12,7 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -48,14 +49,18 @@ final class AvroLogicalTypes {
 
         /** Null when that name is none of a date or time. */
         static @Nullable Time of(String name) {
-            String moment = "2026-01-31T12:30:00Z";
-            String local = "2026-01-31T12:30:00";
+            String fraction =
+                    name.endsWith("millis")
+                            ? " with at most 3 fractional digits"
+                            : name.endsWith("micros") ? " with at most 6 fractional digits" : "";
+            String moment = "2026-01-31T12:30:00Z" + fraction;
+            String local = "2026-01-31T12:30:00" + fraction;
+            String ofDay = "12:30:00" + fraction;
             return switch (name) {
                 case "date" ->
                         new Time(true, text -> LocalDate.parse(text).toEpochDay(), "2026-01-31");
-                case "time-millis" -> new Time(true, text -> timeOfDay(text, 1_000), "12:30:00");
-                case "time-micros" ->
-                        new Time(false, text -> timeOfDay(text, 1_000_000), "12:30:00");
+                case "time-millis" -> new Time(true, text -> timeOfDay(text, 1_000), ofDay);
+                case "time-micros" -> new Time(false, text -> timeOfDay(text, 1_000_000), ofDay);
                 case "timestamp-millis" -> new Time(false, text -> instant(text, 1_000), moment);
                 case "timestamp-micros" ->
                         new Time(false, text -> instant(text, 1_000_000), moment);
@@ -71,7 +76,7 @@ final class AvroLogicalTypes {
         }
 
         private static long timeOfDay(String text, long perSecond) {
-            return LocalTime.parse(text).toNanoOfDay() / (1_000_000_000 / perSecond);
+            return units(LocalTime.parse(text).toNanoOfDay(), perSecond);
         }
 
         private static long instant(String text, long perSecond) {
@@ -85,7 +90,15 @@ final class AvroLogicalTypes {
         private static long count(Instant instant, long perSecond) {
             return Math.addExact(
                     Math.multiplyExact(instant.getEpochSecond(), perSecond),
-                    instant.getNano() / (1_000_000_000 / perSecond));
+                    units(instant.getNano(), perSecond));
+        }
+
+        private static long units(long nanos, long perSecond) {
+            long unitNanos = 1_000_000_000 / perSecond;
+            if (nanos % unitNanos != 0) {
+                throw new ArithmeticException("The time is more precise than its type.");
+            }
+            return nanos / unitNanos;
         }
 
         private @Nullable Long parse(JsonParser json) {
@@ -134,11 +147,14 @@ final class AvroLogicalTypes {
         private final int precision;
         private final int scale;
         private final int length;
+        private final boolean isTagged;
 
         /**
          * @param length of the bytes, or {@link AvroBasicTypes.Octets#ANY}
+         * @param isTagged whether a string is the bytes, as in Avro's JSON encoding
          */
-        Decimal(int precision, int scale, int length) {
+        Decimal(int precision, int scale, int length, boolean isTagged) {
+            this.isTagged = isTagged;
             this.precision = precision;
             this.scale = scale;
             this.length = length;
@@ -168,8 +184,10 @@ final class AvroLogicalTypes {
         private @Nullable BigInteger digits(JsonParser json) {
             BigDecimal value =
                     switch (json.currentToken()) {
-                        case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> json.getDecimalValue();
-                        case VALUE_STRING -> parse(json.getString());
+                        // The parser would cache its decimal, and a double branch lose -0.0.
+                        case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parse(json.getString());
+                        case VALUE_STRING ->
+                                isTagged ? ofBytes(json.getString()) : parse(json.getString());
                         default -> null;
                     };
             if (value == null || value.signum() == 0) {
@@ -181,6 +199,16 @@ final class AvroLogicalTypes {
                     shortest.scale() <= scale
                             && (long) shortest.precision() - shortest.scale() <= precision - scale;
             return isFitting ? shortest.setScale(scale).unscaledValue() : null;
+        }
+
+        private @Nullable BigDecimal ofBytes(String text) {
+            boolean hasLength =
+                    length == AvroBasicTypes.Octets.ANY ? !text.isEmpty() : text.length() == length;
+            if (!hasLength || text.length() > DIGITS_MAX || text.chars().anyMatch(c -> c > 0xff)) {
+                return null;
+            }
+            return new BigDecimal(
+                    new BigInteger(text.getBytes(StandardCharsets.ISO_8859_1)), scale);
         }
 
         private static @Nullable BigDecimal parse(String text) {
@@ -195,7 +223,7 @@ final class AvroLogicalTypes {
         void read(AvroInput in, JsonGenerator json) throws Unfit {
             byte[] value =
                     length == AvroBasicTypes.Octets.ANY ? in.readBytes() : in.readFixed(length);
-            if (in.isTagged()) {
+            if (isTagged) {
                 json.writeString(new String(value, StandardCharsets.ISO_8859_1));
                 return;
             }
@@ -224,7 +252,8 @@ final class AvroLogicalTypes {
                     + (precision - scale)
                     + " digits before the decimal point and "
                     + scale
-                    + " after it";
+                    + " after it"
+                    + (isTagged ? ", as a JSON number or as a string of its bytes" : "");
         }
     }
 
@@ -233,26 +262,40 @@ final class AvroLogicalTypes {
 
         private static final int TEXT_CHARS = 36;
         private static final int BYTES = 16;
+        private static final AvroType RAW = new AvroBasicTypes.Octets(BYTES);
 
         private final boolean isText;
 
-        Uuid(boolean isText) {
+        /** Whether JSON has the 16 bytes themselves, as in Avro's JSON encoding. */
+        private final boolean isTagged;
+
+        Uuid(boolean isText, boolean isTagged) {
+            this.isTagged = isTagged;
             this.isText = isText;
         }
 
         private static @Nullable UUID parse(JsonParser json) {
-            try {
-                return json.currentToken() == JsonToken.VALUE_STRING
-                                && json.getStringLength() == TEXT_CHARS
-                        ? UUID.fromString(json.getString())
-                        : null;
-            } catch (IllegalArgumentException e) {
+            if (json.currentToken() != JsonToken.VALUE_STRING
+                    || json.getStringLength() != TEXT_CHARS) {
                 return null;
             }
+            // UUID.fromString also accepts signs and misplaced dashes.
+            String text = json.getString();
+            for (int i = 0; i < TEXT_CHARS; i++) {
+                boolean isDash = i == 8 || i == 13 || i == 18 || i == 23;
+                if (isDash ? text.charAt(i) != '-' : !HexFormat.isHexDigit(text.charAt(i))) {
+                    return null;
+                }
+            }
+            return UUID.fromString(text);
         }
 
         @Override
         void write(JsonParser json, AvroOutput out) throws Unfit {
+            if (isRaw(json)) {
+                out.write(json.getString().getBytes(StandardCharsets.ISO_8859_1), 0, BYTES);
+                return;
+            }
             UUID value = parse(json);
             if (value == null) {
                 throw Unfit.at(json, expected());
@@ -277,14 +320,18 @@ final class AvroLogicalTypes {
             byte[] all = in.readFixed(BYTES);
             ByteBuffer value = ByteBuffer.wrap(all);
             json.writeString(
-                    in.isTagged()
+                    isTagged
                             ? new String(all, StandardCharsets.ISO_8859_1)
                             : new UUID(value.getLong(), value.getLong()).toString());
         }
 
         @Override
         int fit(JsonParser json) {
-            return parse(json) == null ? NOT : EXACTLY;
+            return isRaw(json) || parse(json) != null ? EXACTLY : NOT;
+        }
+
+        private boolean isRaw(JsonParser json) {
+            return isTagged && !isText && RAW.fit(json) != NOT;
         }
 
         @Override

@@ -3,8 +3,8 @@ package io.taffrail.schema.format;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.apache.avro.io.BinaryData;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
-import tools.jackson.core.ObjectReadContext;
 
 /**
  * The bytes of one record while they are written. Its size is bounded by that of the JSON, since
@@ -18,7 +18,7 @@ final class AvroOutput {
     private final int from;
     private final int to;
     private final long bytesMax;
-    private long lookAheadLeft;
+    private @Nullable AvroLookAhead lookAhead;
     private byte[] bytes;
     private int size;
     private int depth;
@@ -28,7 +28,6 @@ final class AvroOutput {
         this.from = from;
         this.to = to;
         this.bytesMax = Bounds.bytesMax(to - from);
-        this.lookAheadLeft = bytesMax;
         this.bytes = new byte[reservedBytes + to - from + VARINT_BYTES_MAX];
         this.size = reservedBytes;
     }
@@ -103,7 +102,7 @@ final class AvroOutput {
     }
 
     void writeText(String text) throws Unfit {
-        writeBytes(text.getBytes(StandardCharsets.UTF_8));
+        writeBytes(Unfit.requireUnicode(text).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Preceded by their number. */
@@ -132,21 +131,11 @@ final class AvroOutput {
         writeByte(0);
     }
 
-    /** A second look at the JSON, from that byte of it on. */
-    JsonParser lookAhead(long start) {
-        int skipped = (int) start;
-        return JsonStreams.FACTORY.createParser(
-                ObjectReadContext.empty(), json, from + skipped, to - from - skipped);
-    }
-
-    /** Looks of unions within unions add up, so that they are bounded together. */
-    void haveLookedAt(long lookedAtBytes) throws Unfit {
-        lookAheadLeft -= lookedAtBytes;
-        if (lookAheadLeft < 0) {
-            throw new Unfit(
-                    "an object that matches several types",
-                    "the name of its type, as {\"type\": value}");
+    AvroLookAhead lookAhead() {
+        if (lookAhead == null) {
+            lookAhead = new AvroLookAhead(json, from, to);
         }
+        return lookAhead;
     }
 
     private void reserve(int length) throws Unfit {

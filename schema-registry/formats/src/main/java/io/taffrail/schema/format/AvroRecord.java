@@ -182,6 +182,10 @@ final class AvroRecord extends AvroType.Membered {
         return match < 0 ? NOT : members[match].type.fit(json);
     }
 
+    int size() {
+        return members.length;
+    }
+
     boolean has(String member) {
         return names.matchName(member) >= 0;
     }

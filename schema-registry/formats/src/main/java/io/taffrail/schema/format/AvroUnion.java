@@ -1,9 +1,12 @@
 package io.taffrail.schema.format;
 
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -12,7 +15,8 @@ import tools.jackson.core.sym.PropertyNameMatcher;
 
 /**
  * A union: a value of one of several types. JSON may name the type, as {@code {"string": "x"}}, or
- * have the value alone, for which the type is found that fits best.
+ * have the value alone, which then takes the type that matches best. Plain output names the type
+ * wherever that choice would not restore it.
  */
 final class AvroUnion extends AvroType {
 
@@ -29,7 +33,11 @@ final class AvroUnion extends AvroType {
     /** Those of {@link #types} that are objects in JSON. */
     private final int[] objects;
 
-    AvroUnion(List<AvroType> types, List<String> tags) {
+    /** Whether output always names the type. */
+    private final boolean isTagged;
+
+    AvroUnion(List<AvroType> types, List<String> tags, boolean isTagged) {
+        this.isTagged = isTagged;
         this.types = types.toArray(AvroType[]::new);
         this.tags = tags.stream().map(SerializedString::new).toArray(SerializedString[]::new);
         this.tagNames = AvroRecord.matcher(tags);
@@ -74,7 +82,7 @@ final class AvroUnion extends AvroType {
     private void writeObject(JsonParser json, AvroOutput out) throws Unfit {
         long start = json.currentTokenLocation().getByteOffset();
         int tag = json.nextNameMatch(tagNames);
-        if (tag >= 0 && isTag(tag, start, out)) {
+        if (tag >= 0 && isTag(tag, start, out.lookAhead())) {
             json.nextToken();
             out.writeLong(tag);
             types[tag].write(json, out);
@@ -86,25 +94,25 @@ final class AvroUnion extends AvroType {
         if (objects.length == 0) {
             throw Unfit.at(json, expected());
         }
-        int type = objects.length == 1 ? objects[0] : bestObject(start, out);
+        int type = objects.length == 1 ? objects[0] : bestObject(start, out.lookAhead());
         out.writeLong(type);
         ((Membered) types[type]).writeMembers(json, out);
     }
 
     /** Whether the first name of an object is that of a type, and not that of a member. */
-    private boolean isTag(int tag, long start, AvroOutput out) throws Unfit {
+    private boolean isTag(int tag, long start, AvroLookAhead again) throws Unfit {
         String name = tags[tag].getValue();
         if (Arrays.stream(objects).noneMatch(i -> mayHave(types[i], name))) {
             return true;
         }
-        try (JsonParser ahead = out.lookAhead(start)) {
+        try (JsonParser ahead = again.at(start)) {
             ahead.nextToken();
             ahead.nextToken();
             ahead.nextToken();
             boolean isFitting = types[tag].fit(ahead) > NOT;
             ahead.skipChildren();
             boolean isAlone = ahead.nextToken() == JsonToken.END_OBJECT;
-            out.haveLookedAt(ahead.currentLocation().getByteOffset());
+            again.count(ahead);
             return isFitting && isAlone;
         }
     }
@@ -114,13 +122,15 @@ final class AvroUnion extends AvroType {
     }
 
     /** Of several records and a map, by the names of the members and the kinds of their values. */
-    private int bestObject(long start, AvroOutput out) throws Unfit {
+    private int bestObject(long start, AvroLookAhead again) throws Unfit {
         boolean[] isOut = new boolean[objects.length];
         int[] given = new int[objects.length];
-        try (JsonParser ahead = out.lookAhead(start)) {
+        int fields = 0;
+        try (JsonParser ahead = again.at(start)) {
             ahead.nextToken();
             for (String name = ahead.nextName(); name != null; name = ahead.nextName()) {
                 ahead.nextToken();
+                fields++;
                 for (int i = 0; i < objects.length; i++) {
                     Membered type = (Membered) types[objects[i]];
                     isOut[i] |= type.fit(name, ahead) == NOT;
@@ -128,35 +138,102 @@ final class AvroUnion extends AvroType {
                 }
                 ahead.skipChildren();
             }
-            out.haveLookedAt(ahead.currentLocation().getByteOffset());
+            again.count(ahead);
         }
-        int map = NONE;
+        List<Integer> best = new ArrayList<>();
+        int bestFit = BARELY;
         for (int i = 0; i < objects.length; i++) {
             Membered type = (Membered) types[objects[i]];
-            if (!isOut[i] && given[i] >= type.required()) {
-                if (type instanceof AvroRecord) {
-                    return objects[i];
-                }
-                map = objects[i];
+            int fit = isOut[i] || given[i] < type.required() ? NOT : fitOfShape(type, fields);
+            if (fit > bestFit) {
+                best.clear();
+                bestFit = fit;
+            }
+            if (fit == bestFit) {
+                best.add(objects[i]);
             }
         }
-        if (map == NONE) {
+        if (best.isEmpty()) {
             throw new Unfit("an object that matches none of the union's types", expected());
         }
-        return map;
+        if (best.size() > 1) {
+            List<String> names = best.stream().map(type -> tags[type].getValue()).toList();
+            throw new Unfit(
+                    "an object that matches several types",
+                    Unfit.oneOf(names)
+                            + " as its name, such as {\""
+                            + names.getFirst()
+                            + "\": {…}}");
+        }
+        return best.getFirst();
+    }
+
+    /** A record with exactly those fields comes before one that needs defaults, and a map last. */
+    private static int fitOfShape(Membered type, int fields) {
+        if (type instanceof AvroRecord record) {
+            return record.size() == fields ? EXACTLY : EXACTLY - 1;
+        }
+        return BARELY;
     }
 
     @Override
     void read(AvroInput in, JsonGenerator json) throws Unfit {
         int type = in.readIndex(types.length, "type");
-        if (!in.isTagged() || type == nullType) {
+        if (type == nullType || (!isTagged && isEvident(type))) {
             types[type].read(in, json);
-            return;
+        } else if (isTagged) {
+            json.writeStartObject();
+            json.writeName(tags[type]);
+            types[type].read(in, json);
+            json.writeEndObject();
+        } else {
+            readChecked(type, in, json);
         }
-        json.writeStartObject();
-        json.writeName(tags[type]);
-        types[type].read(in, json);
-        json.writeEndObject();
+    }
+
+    /** Whether no value of that type can be mistaken for another type, or for a named one. */
+    private boolean isEvident(int type) {
+        if (!(types[type] instanceof Membered)) {
+            return types[type] instanceof AvroCollections.Items
+                    || types.length - objects.length - (nullType == NONE ? 0 : 1) == 1;
+        }
+        return objects.length == 1
+                && types[type] instanceof AvroRecord record
+                && record.size() != 1;
+    }
+
+    /** Names the type unless the value alone would be encoded with it again. */
+    private void readChecked(int type, AvroInput in, JsonGenerator json) throws Unfit {
+        var scratch = JsonStreams.Output.forPart(json);
+        try (JsonGenerator part = scratch.generator()) {
+            types[type].read(in, part);
+        }
+        boolean isNamed = choice(scratch.toByteArray()) != type;
+        if (isNamed) {
+            json.writeStartObject();
+            json.writeName(tags[type]);
+        }
+        json.writeRawValue(scratch.toString(StandardCharsets.UTF_8));
+        if (isNamed) {
+            json.writeEndObject();
+        }
+    }
+
+    /** The type that {@link #write} gives an unnamed value, or {@link #NONE}. */
+    private int choice(byte[] value) {
+        var again = new AvroLookAhead(value, 0, value.length);
+        try (JsonParser json = again.at(0)) {
+            if (json.nextToken() != JsonToken.START_OBJECT) {
+                return best(json);
+            }
+            int tag = json.nextNameMatch(tagNames);
+            if (tag >= 0 && isTag(tag, 0, again)) {
+                return NONE;
+            }
+            return objects.length == 1 ? objects[0] : bestObject(0, again);
+        } catch (Unfit | JacksonException e) {
+            return NONE;
+        }
     }
 
     @Override

@@ -23,7 +23,7 @@ final class AvroWholeBytes extends AvroType {
         int start = out.size();
         type.write(json, out);
         byte[] written = out.takeBack(start);
-        AvroInput length = new AvroInput(written, 0, written.length, RecordCodec.Unions.PLAIN);
+        AvroInput length = new AvroInput(written, 0, written.length);
         length.readLong();
         out.write(written, length.position(), written.length - length.position());
     }

@@ -1,5 +1,6 @@
 package io.taffrail.schema.format;
 
+import io.taffrail.schema.format.RecordCodec.Strings;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Set;
@@ -13,6 +14,16 @@ import tools.jackson.core.ObjectReadContext;
  */
 public final class GivenData {
 
+    /** What the sender has stated about a key or value. */
+    public enum Notation {
+        /** Nothing: it is JSON, or unquoted text. */
+        UNSTATED,
+        /** It is the content of a JSON string. */
+        STRING,
+        /** It is JSON, so a number or a boolean is never read as text. */
+        JSON
+    }
+
     /** Schemas that take every text, in the forms that Avro and JSON Schema write them. */
     private static final Set<String> OF_TEXT = Set.of("\"string\"", "{\"type\":\"string\"}");
 
@@ -24,10 +35,12 @@ public final class GivenData {
     private static final byte[] MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
     private final RecordCodec codec;
+    private final Strings strings;
     private final boolean isOfText;
 
     public GivenData(ParsedSchema schema) {
         this.codec = schema.codec();
+        this.strings = codec.strings();
         this.isOfText = OF_TEXT.contains(schema.text());
     }
 
@@ -35,28 +48,65 @@ public final class GivenData {
      * @param reservedBytes how many bytes at the start of the result are left free, for an id
      */
     public byte[] encode(byte[] given, int reservedBytes) throws Misfit {
+        return encode(given, Notation.UNSTATED, reservedBytes);
+    }
+
+    public byte[] encode(byte[] given, Notation notation, int reservedBytes) throws Misfit {
+        if (notation == Notation.STRING) {
+            return ofString(given, reservedBytes);
+        }
         // Some programs begin every text with a byte-order mark.
         byte[] data =
                 startsWithMark(given)
                         ? Arrays.copyOfRange(given, MARK.length, given.length)
                         : given;
-        boolean beginsAsJson = beginsAsJson(data);
-        if (isOfText && !beginsAsJson) {
+        boolean mayBeText = notation == Notation.UNSTATED && strings == Strings.ALWAYS;
+        if (mayBeText && !beginsAsJson(data)) {
             return ofText(data, reservedBytes);
         }
         try {
             return codec.encode(data, 0, data.length, reservedBytes);
         } catch (Misfit asJson) {
-            boolean isJson = isJson(data);
-            if (beginsAsJson && (isJson || !isOfText)) {
+            // Text such as a log line may start with a bracket. Anything else is truncated JSON.
+            if (isJson(data) || (beginsAsJson(data) && !mayBeLogLine(data))) {
                 throw asJson;
             }
-            try {
-                return ofText(data, reservedBytes);
-            } catch (Misfit asText) {
-                throw isJson ? asJson : asText;
+            return ofText(data, reservedBytes);
+        }
+    }
+
+    private boolean mayBeLogLine(byte[] data) {
+        return isOfText || (strings == Strings.ALWAYS && data[0] == '[');
+    }
+
+    /** An envelope may carry JSON in a string, where the schema cannot mean the string itself. */
+    private byte[] ofString(byte[] text, int reservedBytes) throws Misfit {
+        try {
+            return ofText(text, reservedBytes);
+        } catch (Misfit asText) {
+            boolean isDocument = text.length > 0 && (text[0] == '{' || text[0] == '[');
+            boolean mayBeJson =
+                    strings == Strings.NEVER || (strings == Strings.SOMETIMES && isDocument);
+            if (!mayBeJson || !(isDocument || isJson(text))) {
+                throw asText;
+            }
+            return codec.encode(text, 0, text.length, reservedBytes);
+        }
+    }
+
+    /** Whether a string can be printed without quotes, as a line that encodes it again. */
+    public boolean needsNoQuotes(byte[] text) {
+        if (text.length == 0 || text[0] == 0 || startsWithMark(text)) {
+            return false;
+        }
+        for (byte each : text) {
+            if (each == '\n' || each == '\r') {
+                return false;
             }
         }
+        return beginsAsJson(text)
+                ? mayBeLogLine(text) && !isJson(text)
+                : strings == Strings.ALWAYS || !isJson(text);
     }
 
     private static boolean startsWithMark(byte[] data) {

@@ -2,6 +2,7 @@ package io.taffrail.schema.format;
 
 import java.io.ByteArrayOutputStream;
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -9,9 +10,37 @@ import tools.jackson.databind.JsonNode;
 final class JsonCodec implements RecordCodec {
 
     private final JsonValidator validator;
+    private final Strings strings;
 
-    JsonCodec(JsonValidator validator) {
+    JsonCodec(JsonValidator validator, JsonNode schema) {
         this.validator = validator;
+        this.strings = strings(schema);
+    }
+
+    /** Judged by the root's {@code type} or {@code enum}. Other schemas may accept anything. */
+    private static Strings strings(JsonNode schema) {
+        JsonNode type = schema.path("type");
+        List<Boolean> areStrings =
+                type.isMissingNode()
+                        ? schema.path("enum")
+                                .valueStream()
+                                .filter(each -> !each.isNull())
+                                .map(JsonNode::isString)
+                                .toList()
+                        : (type.isArray() ? type.valueStream() : Stream.of(type))
+                                .map(each -> each.asString(""))
+                                .filter(name -> !name.equals("null"))
+                                .map("string"::equals)
+                                .toList();
+        if (areStrings.contains(true) == areStrings.contains(false)) {
+            return Strings.SOMETIMES;
+        }
+        return areStrings.contains(true) ? Strings.ALWAYS : Strings.NEVER;
+    }
+
+    @Override
+    public Strings strings() {
+        return strings;
     }
 
     @Override

@@ -58,8 +58,18 @@ final class JsonStreams {
          * @param givenBytes how long the record is
          */
         Output(int givenBytes) {
-            super(2 * Math.min(givenBytes, 1 << 20) + 64);
-            this.bytesMax = Bounds.bytesMax(givenBytes);
+            this(2 * Math.min(givenBytes, 1 << 20) + 64, Bounds.bytesMax(givenBytes));
+        }
+
+        private Output(int capacity, long bytesMax) {
+            super(capacity);
+            this.bytesMax = bytesMax;
+        }
+
+        /** A buffer for one value of the JSON that the generator writes, within its limit. */
+        static Output forPart(JsonGenerator whole) {
+            Output rest = (Output) whole.streamWriteOutputTarget();
+            return new Output(64, rest.bytesMax - rest.size());
         }
 
         JsonGenerator generator() {

@@ -9,7 +9,6 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -58,23 +57,6 @@ final class JsonTrees {
                 } else {
                     generator.copyCurrentEvent(parser);
                 }
-            }
-        }
-    }
-
-    /** That it is one value in JSON, and not too deep. */
-    static void check(byte[] json, int from, int to) throws JacksonException {
-        try (JsonParser parser =
-                JsonStreams.FACTORY.createParser(
-                        ObjectReadContext.empty(), json, from, to - from)) {
-            int depth = 0;
-            int values = 0;
-            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
-                values += depth == 0 ? 1 : 0;
-            }
-            if (values != 1) {
-                throw new StreamReadException(parser, "expected one value, found " + values);
             }
         }
     }

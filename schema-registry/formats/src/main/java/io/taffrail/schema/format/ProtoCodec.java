@@ -3,14 +3,17 @@ package io.taffrail.schema.format;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.TypeRegistry;
-import com.google.protobuf.UninitializedMessageException;
 import com.google.protobuf.util.JsonFormat;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import tools.jackson.core.JacksonException;
 
@@ -21,10 +24,9 @@ import tools.jackson.core.JacksonException;
  */
 final class ProtoCodec implements RecordCodec {
 
-    private static final int FIRST_MESSAGE = 0;
-
     private final List<Descriptor> messages;
-    private final JsonFormat.Parser parser;
+    private final ProtoMessages choices;
+    private final ProtoReader reader;
     private final JsonFormat.Printer printer;
 
     ProtoCodec(FileDescriptor file) {
@@ -32,7 +34,8 @@ final class ProtoCodec implements RecordCodec {
         TypeRegistry.Builder types = TypeRegistry.newBuilder().add(messages);
         file.getDependencies().forEach(each -> types.add(each.getMessageTypes()));
         TypeRegistry registry = types.build();
-        this.parser = JsonFormat.parser().usingTypeRegistry(registry);
+        this.choices = new ProtoMessages(file);
+        this.reader = new ProtoReader(registry);
         this.printer =
                 JsonFormat.printer()
                         .usingTypeRegistry(registry)
@@ -40,43 +43,76 @@ final class ProtoCodec implements RecordCodec {
                         .omittingInsignificantWhitespace();
     }
 
-    /** A record of the first message in the file. */
+    @Override
+    public Strings strings() {
+        return Strings.NEVER;
+    }
+
+    @Override
+    public List<FieldQuery> queries(List<String> path, String operand) {
+        return choices.queries(path, operand);
+    }
+
+    /** The field {@code @type} selects the message, and otherwise the field names do. */
     @Override
     public byte[] encode(byte[] json, int from, int to, int reservedBytes) throws Misfit {
         if (messages.isEmpty()) {
             throw new Misfit("the schema defines no message, so it cannot describe records");
         }
         try {
-            // Protobuf's own parser takes much that is not JSON.
-            JsonTrees.check(json, from, to);
+            DynamicMessage message = read(ProtoJson.parse(json, from, to));
+            if (!message.isInitialized()) {
+                throw new Misfit("the record is missing " + message.getInitializationErrorString());
+            }
+            return bytes(message, reservedBytes);
+        } catch (Unfit e) {
+            throw e.misfit();
         } catch (JacksonException e) {
             throw JsonStreams.misfit(e);
         }
-        String text = new String(json, from, to - from, StandardCharsets.UTF_8);
-        DynamicMessage.Builder message = DynamicMessage.newBuilder(messages.getFirst());
-        try {
-            parser.merge(text, message);
-            return bytes(message.build(), reservedBytes);
-        } catch (UninitializedMessageException e) {
-            throw new Misfit("the record is missing " + String.join(", ", e.getMissingFields()));
-        } catch (IOException e) {
-            throw new ProtoFault(parser).find(messages.getFirst(), text, e);
-        }
     }
 
-    private static byte[] bytes(DynamicMessage message, int reservedBytes) throws IOException {
-        int length = message.getSerializedSize();
-        byte[] bytes = new byte[reservedBytes + 1 + length];
-        bytes[reservedBytes] = FIRST_MESSAGE;
-        CodedOutputStream out = CodedOutputStream.newInstance(bytes, reservedBytes + 1, length);
-        message.writeTo(out);
-        out.flush();
+    private DynamicMessage read(ProtoJson json) throws Unfit {
+        if (!(json instanceof ProtoJson.Fields(var fields))
+                || !ProtoReader.special(messages.getFirst()).isEmpty()) {
+            return reader.read(messages.getFirst(), json, 0);
+        }
+        ProtoJson name = fields.remove(ProtoReader.TYPE);
+        return reader.read(
+                name == null ? choices.byFields(fields.keySet()) : choices.named(name), json, 0);
+    }
+
+    private static byte[] bytes(DynamicMessage message, int reservedBytes) {
+        Deque<Integer> indexes = new ArrayDeque<>();
+        for (Descriptor type = message.getDescriptorForType();
+                type != null;
+                type = type.getContainingType()) {
+            indexes.addFirst(type.getIndex());
+        }
+        if (indexes.size() > 1 || indexes.getFirst() != 0) {
+            indexes.addFirst(indexes.size());
+        }
+        int length =
+                message.getSerializedSize()
+                        + indexes.stream()
+                                .mapToInt(CodedOutputStream::computeSInt32SizeNoTag)
+                                .sum();
+        byte[] bytes = new byte[reservedBytes + length];
+        CodedOutputStream out = CodedOutputStream.newInstance(bytes, reservedBytes, length);
+        try {
+            for (int index : indexes) {
+                out.writeSInt32NoTag(index);
+            }
+            message.writeTo(out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         return bytes;
     }
 
     @Override
     public byte[] decode(byte[] record, int from, int to, Unions unions) throws Misfit {
-        AvroInput indexes = new AvroInput(record, from, to, unions);
+        AvroInput indexes = new AvroInput(record, from, to);
         DynamicMessage message;
         try {
             Descriptor type = type(indexes);
@@ -87,10 +123,33 @@ final class ProtoCodec implements RecordCodec {
         BoundedText out = new BoundedText(Bounds.bytesMax(to - from));
         try {
             printer.appendTo(message, out);
-        } catch (IOException e) {
+        } catch (IOException | IllegalArgumentException e) {
+            // The printer throws the latter for values such as a Timestamp after the year 9999.
             throw new Misfit(String.valueOf(e.getMessage()));
         }
-        return out.toString().getBytes(StandardCharsets.UTF_8);
+        return withType(message, out.toString()).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Names the message type if the field names would select another one. */
+    private String withType(DynamicMessage message, String json) {
+        Descriptor type = message.getDescriptorForType();
+        if (type.equals(messages.getFirst()) || !ProtoReader.special(type).isEmpty()) {
+            return json;
+        }
+        List<String> printed =
+                type.getFields().stream()
+                        .filter(field -> !field.hasPresence() || message.hasField(field))
+                        .map(FieldDescriptor::getJsonName)
+                        .toList();
+        if (choices.byFields(printed).equals(type)) {
+            return json;
+        }
+        return "{\""
+                + ProtoReader.TYPE
+                + "\":\""
+                + type.getFullName()
+                + (json.equals("{}") ? "\"" : "\",")
+                + json.substring(1);
     }
 
     private static DynamicMessage message(Descriptor type, byte[] record, int from, int to)

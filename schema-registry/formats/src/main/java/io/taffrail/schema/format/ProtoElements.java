@@ -45,6 +45,9 @@ final class ProtoElements {
     private static final Location NOWHERE = Location.get("");
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/=\\s]+");
 
+    /** The parser ends a comment only at a line feed, and would skip the rest of the file. */
+    private static final Pattern LONE_RETURN = Pattern.compile("\r(?!\n)");
+
     private final boolean isProto3;
 
     private ProtoElements(boolean isProto3) {
@@ -69,7 +72,7 @@ final class ProtoElements {
             }
         }
         try {
-            return ProtoParser.Companion.parse(NOWHERE, text);
+            return ProtoParser.Companion.parse(NOWHERE, LONE_RETURN.matcher(text).replaceAll("\n"));
         } catch (IllegalStateException | IllegalArgumentException e) {
             throw new InvalidSchema(String.valueOf(e.getMessage()));
         }

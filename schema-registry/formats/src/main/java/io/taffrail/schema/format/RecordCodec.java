@@ -1,23 +1,50 @@
 package io.taffrail.schema.format;
 
-/** Records of one schema as JSON and as the bytes that stand behind the schema's id. */
+import java.util.List;
+
+/** Converts records of one schema between JSON and the bytes that follow the schema's id. */
 public interface RecordCodec {
 
-    /** How JSON tells what a value of a union is. */
+    /** The JSON dialect, named after its treatment of Avro's unions. */
     enum Unions {
-        /** By the value itself: {@code "name":"x"}. */
+        /** {@code "name":"x"}. A branch is named only where the value alone would be ambiguous. */
         PLAIN,
-        /** As the JSON encoding of Avro's specification: {@code "name":{"string":"x"}}. */
+        /** Avro's JSON encoding: {@code "name":{"string":"x"}}, and decimals as bytes. */
         TAGGED
     }
 
+    /** Whether a whole record can be a string, which decides how unquoted text is read. */
+    enum Strings {
+        NEVER,
+        SOMETIMES,
+        /** Apart from null. */
+        ALWAYS
+    }
+
     /**
-     * The record that the JSON means, in either form of its unions.
+     * Encodes plain JSON, in which any union may name its branch.
      *
      * @param reservedBytes how many bytes at the start of the result are left free, for an id
      */
     byte[] encode(byte[] json, int from, int to, int reservedBytes) throws Misfit;
 
+    /** The same for JSON in that dialect. */
+    default byte[] encode(byte[] json, int from, int to, int reservedBytes, Unions unions)
+            throws Misfit {
+        return encode(json, from, to, reservedBytes);
+    }
+
     /** The record as JSON on one line. */
     byte[] decode(byte[] record, int from, int to, Unions unions) throws Misfit;
+
+    Strings strings();
+
+    /**
+     * Translates a search condition for the plain JSON of these records. Unions and several message
+     * types give several readings. Empty if the schema adds nothing to the condition as it is
+     * written.
+     */
+    default List<FieldQuery> queries(List<String> path, String operand) {
+        return List.of();
+    }
 }

@@ -39,6 +39,19 @@ final class Unfit extends Exception {
         };
     }
 
+    /** UTF-8 encoders would replace half of a surrogate pair with a question mark. */
+    static String requireUnicode(String text) throws Unfit {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (Character.isSurrogate(c) && Character.isBmpCodePoint(text.codePointAt(i++))) {
+                throw new Unfit(
+                        "text with the unpaired surrogate \\u%04x".formatted((int) c),
+                        "valid Unicode");
+            }
+        }
+        return text;
+    }
+
     static String cut(String text) {
         return text.length() <= GIVEN_CHARS_MAX ? text : text.substring(0, GIVEN_CHARS_MAX) + "…";
     }

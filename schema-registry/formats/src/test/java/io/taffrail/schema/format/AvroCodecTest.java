@@ -154,7 +154,7 @@ class AvroCodecTest {
                     {"type": "int", "logicalType": "date"} | 10 | 10 | 10
                     {"type": "int", "logicalType": "time-millis"} | "00:00:01" | 1000 | 1000
                     {"type": "long", "logicalType": "timestamp-millis"} | "1970-01-01T01:00:00.5+01:00" | 500 | 500
-                    {"type": "long", "logicalType": "timestamp-micros"} | "1969-12-31T23:59:59.9999999Z" | -1 | -1
+                    {"type": "long", "logicalType": "timestamp-micros"} | "1969-12-31T23:59:59.999999Z" | -1 | -1
                     {"type": "long", "logicalType": "local-timestamp-millis"} | "1970-01-01T00:00:02" | 2000 | 2000
                     {"type": "bytes", "logicalType": "decimal", "precision": 6, "scale": 2} | 12.5 | 12.50 | "\\u0004â"
                     {"type": "bytes", "logicalType": "decimal", "precision": 6, "scale": 2} | "-0.01" | -0.01 | "ÿ"
@@ -163,6 +163,7 @@ class AvroCodecTest {
                     {"type": "fixed", "name": "U", "size": 16, "logicalType": "uuid"} | "30303030-3030-3030-3030-303030303030" | "30303030-3030-3030-3030-303030303030" | "0000000000000000"
                     "double" | "NaN" | "NaN" | "NaN"
                     "float" | 3 | 3.0 | 3.0
+                    "float" | 7.038531E-26 | 7.038531E-26 | 7.038531E-26
                     """)
     void logicalTypesMayBeWrittenAsPeopleWriteThem(
             String schema, String given, String plain, String tagged) throws Exception {
@@ -171,6 +172,8 @@ class AvroCodecTest {
         assertThat(decode(codec, record, Unions.PLAIN)).isEqualTo(plain);
         String asAvro = tagged.replace("\\u009c", "\u009c");
         assertThat(decode(codec, record, Unions.TAGGED)).isEqualTo(asAvro);
+        byte[] json = asAvro.getBytes(UTF_8);
+        assertThat(codec.encode(json, 0, json.length, 0, Unions.TAGGED)).isEqualTo(record);
     }
 
     @ParameterizedTest
@@ -193,6 +196,11 @@ class AvroCodecTest {
                     "float" | 1e39
                     "double" | 1e999
                     "int" | 1.5
+                    {"type": "long", "logicalType": "timestamp-millis"} | "1970-01-01T00:00:00.0005Z"
+                    {"type": "int", "logicalType": "time-millis"} | "00:00:00.0005"
+                    {"type": "string", "logicalType": "uuid"} | "123e456-7e89b-12d3-a456-426614174000"
+                    "string" | "a\\ud800"
+                    [{"type": "record", "name": "A", "fields": []}, {"type": "record", "name": "B", "fields": []}] | {}
                     """)
     void valuesOutsideOfTheirTypeAreRefused(String schema, String given) throws Exception {
         RecordCodec codec = codec(schema);
@@ -227,6 +235,33 @@ class AvroCodecTest {
             throws Exception {
         RecordCodec codec = codec(schema);
         assertThat(decode(codec, encode(codec, given), Unions.TAGGED)).isEqualTo(tagged);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    ["null", "string"] | {"string":"x"} | "x"
+                    ["int", "string"] | {"string":"5"} | "5"
+                    ["int", "long"] | {"int":5} | 5
+                    [{"type": "bytes", "logicalType": "decimal", "precision": 4}, "double"] | {"double":-0.0} | -0.0
+                    ["int", "long"] | {"long":5} | {"long":5}
+                    ["int", "long"] | {"long":5000000000} | 5000000000
+                    ["string", "bytes"] | {"bytes":"x"} | {"bytes":"x"}
+                    ["string", "double"] | {"double":"NaN"} | {"double":"NaN"}
+                    ["null", "string", {"type": "map", "values": "string"}] | {"map":{"string":"x"}} | {"map":{"string":"x"}}
+                    ["null", "string", {"type": "map", "values": "string"}] | {"map":{"a":"x"}} | {"a":"x"}
+                    [{"type": "record", "name": "A", "fields": []}, {"type": "record", "name": "B", "fields": []}] | {"A":{}} | {"A":{}}
+                    [{"type": "record", "name": "A", "fields": [{"name": "x", "type": "int", "default": 0}]}, {"type": "record", "name": "B", "fields": []}] | {"B":{}} | {}
+                    """)
+    void plainJsonNamesABranchOnlyWhereTheValueIsAmbiguous(
+            String schema, String tagged, String plain) throws Exception {
+        RecordCodec codec = codec(schema);
+        byte[] record = encode(codec, tagged);
+        assertThat(decode(codec, record, Unions.PLAIN)).isEqualTo(plain);
+        assertThat(encode(codec, plain)).isEqualTo(record);
     }
 
     @Test

@@ -90,8 +90,10 @@ class ProtoCodecTest {
         RecordCodec codec = codec(ORDER);
         assertThat(decode(codec, 2, 2, 10, 1, 'x')).isEqualTo("{\"text\":\"x\"}");
         assertThat(decode(codec, 2, 0, 8, 1)).startsWith("{\"id\":\"1\"");
-        assertThat(decode(codec, 4, 0, 0, 10, 1, 'x')).isEqualTo("{\"name\":\"x\",\"price\":0.0}");
-        assertThat(decode(codec, 6, 0, 0, 0, 8, 1)).isEqualTo("{\"isNew\":true}");
+        assertThat(decode(codec, 4, 0, 0, 10, 1, 'x'))
+                .isEqualTo("{\"@type\":\"shop.Order.Item\",\"name\":\"x\",\"price\":0.0}");
+        assertThat(decode(codec, 6, 0, 0, 0, 8, 1))
+                .isEqualTo("{\"@type\":\"shop.Order.Item.Part\",\"isNew\":true}");
         assertThatThrownBy(() -> decode(codec, 2, 4))
                 .isInstanceOf(Misfit.class)
                 .hasMessageContaining("message 2 of 2");
@@ -114,16 +116,43 @@ class ProtoCodecTest {
                     {"items": [{"size": 1}]} | items[0].size is unknown
                     {"next": {"next": {"kind": "GONE"}}} | next.next.kind is "GONE"
                     {"at": "yesterday"} | at is "yesterday"
-                    {"tags": {"a": "b"}} | tags is {"a":"b"}
+                    {"tags": {"a": "b"}} | tags.a is "b"
                     {"large": 1e999999999} | large is
                     {id: 1} | line 1
                     {"id": 1} {} | one value
-                    [] | the record is invalid
+                    [] | the record is an array
+                    {"at": "2026-31-12T00:00:00Z"} | at is "2026-31-12T00:00:00Z"
+                    {"at": "2026-02-30T00:00:00Z"} | at is "2026-02-30T00:00:00Z"
+                    {"at": "2026-01-01T25:00:00Z"} | at is "2026-01-01T25:00:00Z"
+                    {"at": "2026-01-01T00:00:00+99:00"} | at is "2026-01-01T00:00:00+99:00"
+                    {"customerName": 5} | customerName is 5: expected a string
+                    {"customerName": ["a"]} | customerName is an array
+                    {"customerName": "\\ud800"} | unpaired surrogate
+                    {"customerName": "a", "customer_name": "b"} | customer_name is specified twice
+                    {"id": 1, "id": 2} | id is specified twice
+                    {"id": 1.5} | id is 1.5
+                    {"large": -1} | large is -1
+                    {"name": "a"} | name is unknown
+                    {"@type": "shop.Gone"} | @type is "shop.Gone"
                     """)
     void whatDoesNotFitIsNamedWithItsPlace(String json, String message) {
         assertThatThrownBy(() -> encode(codec(ORDER), json))
                 .isInstanceOf(Misfit.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void linesMayEndWithCarriageReturns() throws Exception {
+        RecordCodec codec =
+                codec(
+                        "// notes\rsyntax = \"proto3\";\rmessage Note { // text\r string text = 1; }\r");
+        assertThat(encode(codec, "{\"text\":\"\\r\"}")).containsExactly(0, 10, 1, '\r');
+    }
+
+    @Test
+    void aStoredTimestampOutOfRangeIsADecodeError() {
+        assertThatThrownBy(() -> decode(codec(ORDER), 0, 42, 7, 8, 255, 255, 255, 255, 255, 127))
+                .isInstanceOf(Misfit.class);
     }
 
     @Test

@@ -1,0 +1,15 @@
+package io.taffrail.gateway.schema;
+
+import io.taffrail.schema.RecordId;
+import io.taffrail.schema.format.GivenData.Notation;
+
+/**
+ * What a request states about a key or value, for the schema that encodes it.
+ *
+ * @param schemaId with which the data was read, or {@link RecordId#NONE}
+ */
+public record DataOrigin(Notation notation, int schemaId) {
+
+    public static final DataOrigin UNSTATED = new DataOrigin(Notation.UNSTATED, RecordId.NONE);
+    public static final DataOrigin JSON = new DataOrigin(Notation.JSON, RecordId.NONE);
+}

@@ -1,0 +1,82 @@
+package io.taffrail.gateway.produce;
+
+import io.taffrail.gateway.schema.DataEncoder;
+import io.taffrail.gateway.schema.DataForm;
+import io.taffrail.gateway.schema.DataOrigin;
+import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
+import io.taffrail.gateway.schema.KnownSchemas.RelatedSchema;
+import io.taffrail.gateway.schema.OnlyEncoded;
+import io.taffrail.schema.Affinity;
+import io.taffrail.schema.RecordId;
+import io.taffrail.schema.SchemaHeader;
+import io.taffrail.schema.format.GivenData.Notation;
+import io.taffrail.schema.format.Misfit;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Encodes a record that was read and is posted again with the schemas that it was read with. */
+public record OriginalSchemas(KnownSchemas schemas, String topic) {
+
+    /**
+     * Returns the same record if it names no schema for the topic or no longer matches it. The
+     * topic's latest schema then applies.
+     *
+     * @param form of the topic, whose own schema a foreign one must not bypass
+     */
+    NewRecord encode(NewRecord record, boolean isKey, @Nullable DataForm form) {
+        byte[] data = isKey ? record.key() : record.value();
+        DataOrigin origin = isKey ? record.keyOrigin() : record.valueOrigin();
+        if (data == null || origin.notation() == Notation.UNSTATED) {
+            return record;
+        }
+        SchemaHeader header = record.schemaHeader(isKey);
+        KnownSchema schema =
+                schema(header, origin, isKey, form != null && !(form instanceof OnlyEncoded));
+        if (schema == null) {
+            return record;
+        }
+        byte[] encoded;
+        try {
+            encoded = new DataEncoder(schemas, schema).encode(data, origin.notation());
+        } catch (Misfit e) {
+            return record;
+        }
+        if (header != null) {
+            int start = RecordId.SIZE_BYTES + header.indexes().remaining();
+            boolean hasSameIndexes =
+                    start <= encoded.length
+                            && header.indexes()
+                                    .equals(
+                                            ByteBuffer.wrap(
+                                                    encoded,
+                                                    RecordId.SIZE_BYTES,
+                                                    start - RecordId.SIZE_BYTES));
+            if (hasSameIndexes) {
+                return record.withEncoded(
+                        isKey,
+                        Arrays.copyOfRange(encoded, start, encoded.length),
+                        record.headers());
+            }
+        }
+        return record.withEncoded(isKey, encoded, record.headersWithoutSchema(isKey));
+    }
+
+    private @Nullable KnownSchema schema(
+            @Nullable SchemaHeader header, DataOrigin origin, boolean isKey, boolean hasOwnSchema) {
+        KnownSchema named = header == null ? null : schemas.byHeader(header);
+        if (header != null && named == null) {
+            return null;
+        }
+        if (named != null && !hasOwnSchema) {
+            return named;
+        }
+        int id = named == null ? origin.schemaId() : named.id();
+        RelatedSchema related = id == RecordId.NONE ? null : schemas.inTopic(topic, isKey, id);
+        Affinity needed = hasOwnSchema ? Affinity.TOPIC : Affinity.RECORD;
+        return related != null && related.affinity().compareTo(needed) >= 0
+                ? related.schema()
+                : null;
+    }
+}
