@@ -9,10 +9,12 @@ paths:
           description: The node is up.
           content:
             application/json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
+            application/vnd.spring-boot.actuator.v3+json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
         '503':
           description: The node is down or not ready.
           content:
             application/json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
+            application/vnd.spring-boot.actuator.v3+json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
   /healthy:
     get:
       tags: [operations]
@@ -22,10 +24,12 @@ paths:
           description: The node is up.
           content:
             application/json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
+            application/vnd.spring-boot.actuator.v3+json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
         '503':
           description: The node is down or not ready.
           content:
             application/json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
+            application/vnd.spring-boot.actuator.v3+json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
   /readyz:
     get:
       tags: [operations]
@@ -35,10 +39,12 @@ paths:
           description: The node is up.
           content:
             application/json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
+            application/vnd.spring-boot.actuator.v3+json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
         '503':
           description: The node is down or not ready.
           content:
             application/json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
+            application/vnd.spring-boot.actuator.v3+json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
   /ready:
     get:
       tags: [operations]
@@ -48,10 +54,12 @@ paths:
           description: The node is up.
           content:
             application/json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
+            application/vnd.spring-boot.actuator.v3+json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
         '503':
           description: The node is down or not ready.
           content:
             application/json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
+            application/vnd.spring-boot.actuator.v3+json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
   /status/ready:
     get:
       tags: [operations]
@@ -61,10 +69,12 @@ paths:
           description: The node is up.
           content:
             application/json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
+            application/vnd.spring-boot.actuator.v3+json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
         '503':
           description: The node is down or not ready.
           content:
             application/json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
+            application/vnd.spring-boot.actuator.v3+json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
   /_health:
     get:
       tags: [operations]
@@ -74,10 +84,12 @@ paths:
           description: The node is up.
           content:
             application/json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
+            application/vnd.spring-boot.actuator.v3+json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
         '503':
           description: The node is down or not ready.
           content:
             application/json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
+            application/vnd.spring-boot.actuator.v3+json: {schema: {$ref: '#/components/schemas/HealthStatus'}}
   /metrics:
     get:
       tags: [operations]

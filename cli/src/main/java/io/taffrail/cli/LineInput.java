@@ -1,5 +1,6 @@
 package io.taffrail.cli;
 
+import io.taffrail.text.TextFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ final class LineInput {
     private final List<Runnable> leadingBlanks = new ArrayList<>();
 
     private @Nullable Boolean isJson;
+    private boolean hasWarned;
 
     /**
      * @param canBeRecord tests a blank line
@@ -56,6 +58,12 @@ final class LineInput {
                 }
                 leadingBlanks.clear();
             }
+            if (!hasWarned && isPartOfJson(line.strip())) {
+                hasWarned = true;
+                TextFile.warn(
+                        "The JSON on %s is incomplete, but each line is sent as one record. Use `jq -c` to put each value on one line, or @FILE to send a whole file."
+                                .formatted(place));
+            }
             sink.accept(line, place);
         } else if (canBeRecord.test(line)) {
             if (isJson == null) {
@@ -64,6 +72,13 @@ final class LineInput {
                 sink.accept(line, place);
             }
         }
+    }
+
+    /** Recognizes indented JSON and the elements of an array without parsing every line. */
+    private static boolean isPartOfJson(String line) {
+        return line.equals("{")
+                || line.equals("[")
+                || (line.startsWith("{\"") && !line.endsWith("}"));
     }
 
     private static ProgressBar progress() {

@@ -1,6 +1,7 @@
 package io.taffrail.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.cli.command.SignIn;
 import java.io.PrintWriter;
@@ -32,6 +33,14 @@ class ClientConfigurationTest {
         SignIn.read(Optional.of(file));
 
         assertThat(SignIn.present().isEncrypted()).isTrue();
+    }
+
+    @Test
+    void anUnknownProtocolIsNotTakenForPlainText() throws Exception {
+        Path file = Files.writeString(directory.resolve("c"), "security.protocol=\"SASL_SSL\"\n");
+
+        assertThatThrownBy(() -> SignIn.read(Optional.of(file)))
+                .hasMessageContaining("without quotes");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.taffrail.cli.command;
 
 import io.taffrail.text.PropertiesText;
+import io.taffrail.text.TextException;
 import io.taffrail.text.TextFile;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
@@ -69,6 +70,13 @@ public final class SignIn {
                 "Specify the client configuration with %s or %s.".formatted(OPTION, VARIABLE);
         var settings = new Properties();
         settings.putAll(PropertiesText.values(file.toString(), TextFile.read(file, remedy)));
+        // Commands that use only HTTP would take an unknown protocol for plain text.
+        String protocol = settings.getProperty("security.protocol", "PLAINTEXT");
+        if (!protocol.matches("(?i)(SASL_)?(PLAINTEXT|SSL)")) {
+            throw new TextException(
+                    "The security.protocol %s in %s is invalid. Use PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, without quotes."
+                            .formatted(protocol, file));
+        }
         return settings;
     }
 

@@ -92,6 +92,12 @@ record ConnectorFile(
 
     private static ConnectorFile ofProperties(String file, String text) {
         var config = new TreeMap<>(PropertiesText.values(file, text));
+        if (config.keySet().stream()
+                .anyMatch(name -> name.startsWith("\"") || name.startsWith("{"))) {
+            throw new CommandFailure(
+                    file
+                            + " has other text before its JSON. Remove everything before the first {.");
+        }
         return new ConnectorFile(config.get("name"), config, null);
     }
 }

@@ -46,6 +46,7 @@ class ConnectorFileTest {
                     """
                     {"name": "a",           | orders.json is not valid JSON (line 1)
                     [{"name": "a"}]         | orders.json must contain one connector object
+                    "name": "a"             | orders.json has other text before its JSON
                     {"transforms": ["a"]}   | the setting transforms is an array
                     ' '                     | orders.json is empty
                     """)

@@ -34,6 +34,8 @@ public final class PropertiesText {
     }
 
     /**
+     * Warns about a quoted value, because this format has no quoting.
+     *
      * @param source the file's name, for messages
      * @throws TextException for a malformed escape
      */
@@ -59,6 +61,12 @@ public final class PropertiesText {
                                             number,
                                             written)));
         }
+        entries.stream()
+                .filter(entry -> entry.value().matches("\"[^\"]*\"|'[^']*'"))
+                .forEach(entry ->
+                        TextFile.warn(
+                                "The quotes around the value of %s on line %d of %s are part of the value. Remove them if they are not meant to be."
+                                        .formatted(entry.name(), entry.line(), source)));
         return entries;
     }
 

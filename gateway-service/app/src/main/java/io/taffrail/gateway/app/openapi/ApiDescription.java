@@ -245,6 +245,7 @@ public final class ApiDescription implements OpenApiCustomizer {
         return new Content()
                 .addMediaType(Problem.MEDIA_TYPE, of("Problem"))
                 .addMediaType(JSON, of("ProxyError"))
+                .addMediaType("application/vnd.schemaregistry.v1+json", of("ProxyError"))
                 .addMediaType(ProxyErrors.MEDIA_TYPE, of("ProxyError"));
     }
 

@@ -1,6 +1,7 @@
 package io.taffrail.gateway.app.openapi;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonRawValue;
 import io.swagger.v3.core.converter.AnnotatedType;
 import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.core.converter.ModelConverterContext;
@@ -37,7 +38,7 @@ public final class RecordSchemas extends ModelResolver {
             AnnotatedType type, ModelConverterContext context, Iterator<ModelConverter> next) {
         Class<?> raw = objectMapper().constructType(type.getType()).getRawClass();
         if (JsonNode.class.isAssignableFrom(raw) || raw == Object.class) {
-            return new JsonSchema().$ref("JsonValue");
+            return anyValue();
         }
         Schema resolved = super.resolve(type, context, next);
         if (resolved != null && raw.isRecord()) {
@@ -54,12 +55,17 @@ public final class RecordSchemas extends ModelResolver {
         return resolved;
     }
 
+    private static Schema<?> anyValue() {
+        return new JsonSchema().$ref("JsonValue");
+    }
+
     private static void addNullness(Schema<?> model, Class<?> record) {
         List<String> required = new ArrayList<>();
         for (RecordComponent component : record.getRecordComponents()) {
             JsonProperty renamed = component.getAccessor().getAnnotation(JsonProperty.class);
             String name = renamed == null ? component.getName() : renamed.value();
-            Schema<?> property = model.getProperties().get(name);
+            boolean isRawJson = component.getAccessor().isAnnotationPresent(JsonRawValue.class);
+            Schema<?> property = isRawJson ? anyValue() : model.getProperties().get(name);
             if (property != null) {
                 model.addProperty(name, withNulls(property, component.getAnnotatedType()));
                 if (!component.getAnnotatedType().isAnnotationPresent(Nullable.class)) {
