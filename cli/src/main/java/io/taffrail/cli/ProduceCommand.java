@@ -141,7 +141,7 @@ final class ProduceCommand implements Callable<Integer> {
                     && !isRecords
                     && (cluster.isGatewayNamed()
                             || SchemaLog.mayHaveSchema(cluster, admin, topic))) {
-                records = schemas();
+                records = schemas(target);
             }
         }
         boolean isCompressed = !compression.equals("none");
@@ -204,9 +204,9 @@ final class ProduceCommand implements Callable<Integer> {
         }
     }
 
-    private TopicRecords schemas() {
+    private TopicRecords schemas(ProduceTarget target) {
         try {
-            return TopicRecords.of(new ClusterSchemas(cluster), topic);
+            return TopicRecords.of(new ClusterSchemas(cluster), topic, target.isCompacted());
         } catch (CommandFailure e) {
             throw new CommandFailure(
                     "Cannot look up the schema of topic %s, so nothing was sent (--stored sends the bytes without a schema): %s"

@@ -8,6 +8,7 @@ import io.taffrail.schema.RecordName;
 import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.InvalidSchema;
+import io.taffrail.schema.format.KeySchemas.Version;
 import io.taffrail.schema.format.ParsedSchema;
 import io.taffrail.schema.format.SchemaParser;
 import io.taffrail.schema.format.SchemaSource;
@@ -122,6 +123,16 @@ public final class ClusterSchemas {
     public Optional<Numbered> latest(String subject) {
         return find("/subjects/" + encoded(subject) + "/versions/latest")
                 .map(found -> new Numbered(found.path("id").asInt(0), parse(found)));
+    }
+
+    /** The versions of a subject that are not deleted, oldest first. */
+    List<Version> versions(String subject) {
+        String path = "/subjects/" + encoded(subject) + "/versions";
+        return find(path).stream()
+                .flatMap(JsonNode::valueStream)
+                .flatMap(number -> find(path + "/" + number.asInt(0)).stream())
+                .map(found -> new Version(found.path("id").asInt(0), parse(found)))
+                .toList();
     }
 
     private Optional<JsonNode> find(String path) {

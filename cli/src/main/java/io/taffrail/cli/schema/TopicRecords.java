@@ -4,7 +4,11 @@ import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.schema.ClusterSchemas.Numbered;
 import io.taffrail.schema.RecordId;
 import io.taffrail.schema.format.GivenData;
+import io.taffrail.schema.format.GivenData.Notation;
+import io.taffrail.schema.format.KeySchemas;
+import io.taffrail.schema.format.KeySchemas.Version;
 import io.taffrail.schema.format.Misfit;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -14,18 +18,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param keys empty when keys have none
  * @param values empty when values have none
+ * @param keyVersions for a compacted topic, whose keys must keep their bytes; otherwise empty
  */
-public record TopicRecords(Optional<Numbered> keys, Optional<Numbered> values) {
+public record TopicRecords(
+        Optional<Numbered> keys, Optional<Numbered> values, List<Version> keyVersions) {
 
     /** Of a topic without schemas. */
-    public static final TopicRecords PLAIN = new TopicRecords(Optional.empty(), Optional.empty());
+    public static final TopicRecords PLAIN =
+            new TopicRecords(Optional.empty(), Optional.empty(), List.of());
 
-    public static TopicRecords of(ClusterSchemas schemas, String topic) {
+    public static TopicRecords of(ClusterSchemas schemas, String topic, boolean isCompacted) {
         // One question is enough for most topics, which have no schema.
         Set<String> subjects = schemas.subjects(topic + "-");
         return new TopicRecords(
                 latest(schemas, subjects, topic + "-key"),
-                latest(schemas, subjects, topic + "-value"));
+                latest(schemas, subjects, topic + "-value"),
+                isCompacted && subjects.contains(topic + "-key")
+                        ? schemas.versions(topic + "-key")
+                        : List.of());
     }
 
     private static Optional<Numbered> latest(
@@ -37,7 +47,10 @@ public record TopicRecords(Optional<Numbered> keys, Optional<Numbered> values) {
      * @param place where the key was written, for the message when it does not fit
      */
     public byte @Nullable [] key(byte @Nullable [] key, String place) {
-        return encoded(key, keys, place + ": the key");
+        byte[] latest = encoded(key, keys, place + ": the key");
+        return key == null || latest == null || latest == key || keyVersions.isEmpty()
+                ? latest
+                : new KeySchemas(keyVersions).oldest(key, Notation.UNSTATED, latest);
     }
 
     /** The same for a value. */

@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -324,6 +325,72 @@ class RecordCommandsTest {
                         TaffrailCommand.run("produce", topic, "1", "-b", node.bootstrapServers())
                                 .output())
                 .contains("Cannot look up the schema");
+    }
+
+    @Test
+    void consumedValuesAreProducedAgainUnchanged() throws Exception {
+        create(topic, "-p", "1");
+        register(topic + "-value", "['int','long','string']");
+        String values = "5\n{\"long\":5}\n\"5\"\nhello\n\"\"\n\"a\\nb\"\n";
+        run(values, "produce", topic);
+        assertThat(consumed(topic)).isEqualTo(values);
+    }
+
+    @Test
+    void consumeUsesSchemasOfTheTopicAndOfHeaders() throws Exception {
+        create(topic, "-p", "1");
+        int foreign =
+                register(
+                        "other" + topic + "-value",
+                        "{'type':'enum','name':'E','symbols':['A','B']}");
+        int byName = register("Named", "{'type':'enum','name':'Named','symbols':['C','D']}");
+        Base64.Encoder base64 = Base64.getEncoder();
+        byte[] unrelated = secondSymbol(foreign);
+        String line = "{\"value\":{\"base64\":\"%s\"},\"headers\":{%s}}\n";
+        String header =
+                "\"__value_schema_id\":{\"base64\":\"%s\"}"
+                        .formatted(base64.encodeToString(Arrays.copyOf(unrelated, 5)));
+        run(
+                line.formatted(base64.encodeToString(unrelated), "")
+                        + line.formatted(base64.encodeToString(secondSymbol(byName)), "")
+                        + line.formatted("Ag==", header),
+                "produce",
+                topic,
+                "--records");
+        assertThat(consumed(topic))
+                .isEqualTo(new String(unrelated, StandardCharsets.UTF_8) + "\nD\nB\n");
+    }
+
+    @Test
+    void aKeyOfACompactedTopicKeepsItsBytesWithANewSchemaVersion() throws Exception {
+        create(topic, "-p", "1", "-c", "cleanup.policy=compact");
+        for (String doc : List.of("first", "second")) {
+            register(
+                    topic + "-key",
+                    "{'type':'enum','name':'E','doc':'" + doc + "','symbols':['A']}");
+            run("v", "produce", topic, "-k", "A");
+        }
+        String keys =
+                run("", "consume", topic, "-o", "start", "-e", "--stored", "-f", "<%k>").output();
+        assertThat(keys.split("(?<=>)"))
+                .hasSize(2)
+                .containsOnly(keys.substring(0, keys.length() / 2));
+    }
+
+    private static byte[] secondSymbol(int schemaId) {
+        return ByteBuffer.allocate(6).put((byte) 0).putInt(schemaId).put((byte) 2).array();
+    }
+
+    private String consumed(String name) throws Exception {
+        return run("", "consume", name, "-o", "start", "-e").output();
+    }
+
+    private int register(String subject, String avro) throws Exception {
+        String body = "{\"schema\":\"" + avro.replace("'", "\\\"") + "\"}";
+        return JsonMapper.shared()
+                .readTree(http("/subjects/" + subject + "/versions", "application/json", body))
+                .path("id")
+                .asInt();
     }
 
     @Test

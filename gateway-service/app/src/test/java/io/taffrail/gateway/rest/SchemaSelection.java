@@ -173,6 +173,19 @@ abstract class SchemaSelection {
     }
 
     @Test
+    void aRenamedKeyFieldKeepsTheBytesOfTheKey() throws Exception {
+        String topic = topic(1, true);
+        String schema = "syntax = \"proto3\"; message Key { int32 %s = 1; }";
+        for (String name : List.of("id", "customer")) {
+            gateway.addSchema(topic + "-key", SchemaType.PROTOBUF, schema.formatted(name));
+            probe.produce(
+                    topic, List.of("{\"key\":{\"%s\":1},\"value\":\"%s\"}".formatted(name, name)));
+        }
+        assertThat(read(topic, "/table", "value")).containsExactly("\"customer\"");
+        assertThat(probe.stored(topic, "key").stream().map(ByteBuffer::wrap).distinct()).hasSize(1);
+    }
+
+    @Test
     void aKeyWhoseSchemaIdIsInAHeaderIsReplacedInItsTable() throws Exception {
         String topic = topic(1, true);
         int id = gateway.addSchema(topic + "-key", "\"long\"");

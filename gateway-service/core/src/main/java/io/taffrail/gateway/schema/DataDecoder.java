@@ -96,6 +96,20 @@ public final class DataDecoder {
         return schema().schema().codec().decode(payload, 0, payload.length, unions);
     }
 
+    /** A copy of the data whose schema was found last, with the id as a prefix. */
+    byte[] prefixed(ByteBuffer data) {
+        ByteBuffer indexes = header == null ? ByteBuffer.allocate(0) : header.indexes().duplicate();
+        int start = header == null ? 0 : RecordId.SIZE_BYTES;
+        byte[] copy =
+                ByteBuffer.allocate(start + indexes.remaining() + data.remaining())
+                        .position(start)
+                        .put(indexes)
+                        .put(data.duplicate())
+                        .array();
+        RecordId.put(copy, schemaId());
+        return copy;
+    }
+
     /** The data as JSON, or the same buffer if it has no schema or does not match it. */
     public @Nullable ByteBuffer json(@Nullable ByteBuffer data, @Nullable BatchReader record) {
         if (data == null || !find(data, record, false)) {

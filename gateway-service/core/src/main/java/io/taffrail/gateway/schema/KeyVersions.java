@@ -7,11 +7,10 @@ import io.taffrail.protocol.records.LastHeader;
 import io.taffrail.schema.RecordId;
 import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.format.GivenData.Notation;
-import io.taffrail.schema.format.Misfit;
-import io.taffrail.schema.format.RecordCodec.Unions;
+import io.taffrail.schema.format.KeySchemas;
+import io.taffrail.schema.format.KeySchemas.Version;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,13 +26,13 @@ public final class KeyVersions {
     private final KnownSchemas schemas;
     private final String topic;
     private final List<Integer> ids;
-    private final List<DataEncoder> encoders;
+    private final KeySchemas versions;
 
-    private KeyVersions(KnownSchemas schemas, String topic, List<KnownSchema> versions) {
+    private KeyVersions(KnownSchemas schemas, String topic, List<KnownSchema> known) {
         this.schemas = schemas;
         this.topic = topic;
-        this.ids = versions.stream().map(KnownSchema::id).toList();
-        this.encoders = versions.stream().map(each -> new DataEncoder(schemas, each)).toList();
+        this.ids = known.stream().map(KnownSchema::id).toList();
+        this.versions = new KeySchemas(known.stream().map(KeyVersions::version).toList());
     }
 
     public static Answer<KeyVersions> of(KnownSchemas schemas, String topic) {
@@ -63,63 +62,32 @@ public final class KeyVersions {
         if (!hasHeader && RecordId.of(key, key.position(), key.limit()) == ids.getLast()) {
             return key;
         }
-        try {
-            var decoder = DataDecoder.ofKeys(schemas, topic);
-            if (decoder.find(key, record, false)) {
-                return ByteBuffer.wrap(
-                        encoders.getLast()
-                                .encode(decoder.decode(key, Unions.PLAIN), Notation.JSON));
-            }
-            // It was stored before the topic had a key schema.
-            byte[] text = new byte[key.remaining()];
-            key.get(key.position(), text);
-            return ByteBuffer.wrap(encoders.getLast().encode(text, Notation.UNSTATED));
-        } catch (Misfit e) {
-            return key;
-        }
+        var decoder = DataDecoder.ofKeys(schemas, topic);
+        byte[] latest =
+                decoder.find(key, record, false)
+                        ? versions.toLatest(version(decoder.schema()), decoder.prefixed(key))
+                        : ofText(key);
+        return latest == null ? key : ByteBuffer.wrap(latest);
     }
 
-    /**
-     * The key with the oldest version that can represent it. Partitioning and compaction compare
-     * bytes, so a new version must not change those of an existing key.
-     */
-    public byte[] encode(byte[] given, Notation notation) throws Misfit {
-        byte[] latest = encoders.getLast().encode(given, notation);
-        for (DataEncoder encoder : encoders.subList(0, encoders.size() - 1)) {
-            byte[] older = encodeOrNull(encoder, given, notation);
-            if (older != null && isSame(older, latest)) {
-                return older;
-            }
-        }
-        return latest;
+    /** A key that was stored before the topic had a key schema. */
+    private byte @Nullable [] ofText(ByteBuffer key) {
+        byte[] text = new byte[key.remaining()];
+        key.get(key.position(), text);
+        return versions.versions().getLast().encode(text, Notation.UNSTATED);
     }
 
-    /** The encodings that a key in a path may have, starting with that of {@link #encode}. */
+    private static Version version(KnownSchema known) {
+        return new Version(known.id(), known.schema());
+    }
+
+    /** See {@link KeySchemas#oldest}. */
+    byte[] oldest(byte[] given, Notation notation, byte[] latest) {
+        return versions.oldest(given, notation, latest);
+    }
+
+    /** The encodings that a key in a path may have, starting with the one for a new record. */
     public List<byte[]> forms(byte[] given) {
-        List<byte[]> forms = new ArrayList<>();
-        for (DataEncoder encoder : encoders) {
-            byte[] form = encodeOrNull(encoder, given, Notation.UNSTATED);
-            if (form != null) {
-                forms.add(form);
-            }
-        }
-        if (forms.size() > 1) {
-            byte[] newest = forms.getLast();
-            forms.sort(Comparator.comparing(form -> !isSame(form, newest)));
-        }
-        return forms;
-    }
-
-    private boolean isSame(byte[] older, byte[] latest) {
-        return identity(ByteBuffer.wrap(older), null).equals(ByteBuffer.wrap(latest));
-    }
-
-    private static byte @Nullable [] encodeOrNull(
-            DataEncoder encoder, byte[] given, Notation notation) {
-        try {
-            return encoder.encode(given, notation);
-        } catch (Misfit e) {
-            return null;
-        }
+        return ids.isEmpty() ? new ArrayList<>() : versions.forms(given);
     }
 }

@@ -6,25 +6,22 @@ import io.taffrail.schema.format.GivenData.Notation;
 import io.taffrail.schema.format.Misfit;
 
 /** The keys of a compacted topic whose key schema has several versions. */
-public record StableKeys(KeyVersions versions, EncodedData encoded) implements DataForm {
+public record StableKeys(KeyVersions versions, DataForm latest) implements DataForm {
 
     @Override
     public byte[] encode(byte[] data, Notation notation) throws Misfit {
-        int id = EncodedData.prefixId(data, notation);
-        if (id == RecordId.NONE) {
-            return versions.encode(data, notation);
-        }
-        encoded.require(id, data);
-        return data;
+        byte[] encoded = latest.encode(data, notation);
+        boolean isFromSerializer = EncodedData.prefixId(data, notation) != RecordId.NONE;
+        return isFromSerializer ? encoded : versions.oldest(data, notation, encoded);
     }
 
     @Override
     public void require(SchemaHeader header, byte[] data) throws Misfit {
-        encoded.require(header, data);
+        latest.require(header, data);
     }
 
     @Override
     public byte[] text(byte[] data) {
-        return encoded.text(data);
+        return latest.text(data);
     }
 }

@@ -95,12 +95,11 @@ final class RecordForms {
         var originals = new OriginalSchemas(schemas, topic);
         return (isTable ? KeyVersions.of(schemas, topic) : Answer.of(KeyVersions.NONE))
                 .map(versions -> {
+                    DataForm latest = form(ofKeys, now.ofKeys(), subjects.key());
                     DataForm keys =
-                            versions.ids().size() > 1
-                                    ? new StableKeys(
-                                            versions,
-                                            new EncodedData(schemas, now.ofKeys(), subjects.key()))
-                                    : form(ofKeys, now.ofKeys(), subjects.key());
+                            latest != null && versions.ids().size() > 1
+                                    ? new StableKeys(versions, latest)
+                                    : latest;
                     return new RecordForm(keys, values, keys == null && values == null, originals);
                 });
     }
