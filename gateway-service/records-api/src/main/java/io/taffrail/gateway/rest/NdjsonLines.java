@@ -173,7 +173,7 @@ final class NdjsonLines {
                                     + hint);
             return;
         }
-        records.add(request.record(Arrays.copyOfRange(bytes, from, to), nowMs).withJsonValue());
+        records.add(request.jsonRecord(Arrays.copyOfRange(bytes, from, to), nowMs));
     }
 
     /**

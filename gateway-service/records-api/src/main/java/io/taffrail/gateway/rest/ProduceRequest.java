@@ -8,6 +8,7 @@ import io.taffrail.gateway.json.LenientBase64;
 import io.taffrail.gateway.json.Timestamps;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.schema.DataOrigin;
 import io.taffrail.protocol.records.RecordHeader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -35,6 +36,18 @@ public record ProduceRequest(
     public NewRecord record(byte @Nullable [] value, long nowMs) {
         return new NewRecord(
                 key, value, headers, partition, timestampMs == null ? nowMs : timestampMs);
+    }
+
+    /** The same for a value that the request declares to be JSON. */
+    NewRecord jsonRecord(byte[] value, long nowMs) {
+        return new NewRecord(
+                key,
+                value,
+                headers,
+                partition,
+                timestampMs == null ? nowMs : timestampMs,
+                DataOrigin.UNSTATED,
+                DataOrigin.JSON);
     }
 
     /** Notes whether the request declares its body, the record's value, to be JSON. */

@@ -60,7 +60,8 @@ public final class GivenData {
                 startsWithMark(given)
                         ? Arrays.copyOfRange(given, MARK.length, given.length)
                         : given;
-        boolean mayBeText = notation == Notation.UNSTATED && strings == Strings.ALWAYS;
+        boolean mayBeText =
+                strings == Strings.ALWAYS && (notation == Notation.UNSTATED || !mayBeScalar(data));
         if (mayBeText && !beginsAsJson(data)) {
             return ofText(data, reservedBytes);
         }
@@ -73,6 +74,16 @@ public final class GivenData {
             }
             return ofText(data, reservedBytes);
         }
+    }
+
+    /** A quick test that spares most lines of text a failed attempt to parse them. */
+    private static boolean mayBeScalar(byte[] data) {
+        for (byte each : data) {
+            if ("0123456789+-.eE true false null\t\r\n".indexOf(each) < 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean mayBeLogLine(byte[] data) {

@@ -30,6 +30,7 @@ class GivenDataTest {
                     AVRO | ["int","string"] | UNSTATED | true |
                     AVRO | ["int","string"] | STRING | 42 | "42"
                     AVRO | "string" | JSON | null |
+                    AVRO | "string" | JSON | 2026-01-31 started | "2026-01-31 started"
                     AVRO | "string" | STRING | "a" | "\\"a\\""
                     AVRO | "long" | STRING | 42 | 42
                     """)
