@@ -54,6 +54,12 @@ describe("an answer", () => {
     expect(csvOf(ANSWER)).toBe('"name, long",total,tags\r\nada,12.5,"[""a"",""b""]"\r\n"",,\r\n');
   });
 
+  it("keeps a formula as text, unless it is saved raw", () => {
+    const formulas = { ...ANSWER, rows: [["=1+1", "-Infinity", null]] };
+    expect(csvOf(formulas)).toContain("\r\n'=1+1,-Infinity,\r\n");
+    expect(csvOf(formulas, true)).toContain("\r\n=1+1,-Infinity,\r\n");
+  });
+
   it("says how much there is", () => {
     expect(answerWords(ANSWER)).toBe("2 rows; 3 records read");
     expect(answerWords({ ...ANSWER, more: true })).toBe("the first 2 rows (truncated); 3 records read");

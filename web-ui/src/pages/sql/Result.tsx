@@ -10,14 +10,20 @@ import styles from "./Sql.module.css";
 /** The rows of an answer, and what was not read for them. */
 export function Result({ answer }: { answer: SqlAnswer }) {
   const plan = planOf(answer);
+  const save = (raw: boolean) => saveFile("result.csv", "text/csv", [csvOf(answer, raw)]);
   return (
     <Panel
       title="Result"
       note={answerWords(answer)}
       actions={
-        <Button disabled={answer.rows.length === 0} onClick={() => saveFile("result.csv", "text/csv", [csvOf(answer)])}>
-          Save CSV
-        </Button>
+        <>
+          <Button disabled={answer.rows.length === 0} onClick={() => save(false)}>
+            Save CSV
+          </Button>
+          <Button look="quiet" title="Without an apostrophe before text that a spreadsheet would evaluate as a formula" disabled={answer.rows.length === 0} onClick={() => save(true)}>
+            Save raw CSV
+          </Button>
+        </>
       }
       flush
     >

@@ -1,6 +1,6 @@
 // What the page shows and saves of an answer.
 import type { Cell, SqlAnswer, SqlColumn } from "../../api/sql";
-import { csvField } from "../../format/csv";
+import { csvField, rawCsvField } from "../../format/csv";
 import { plural } from "../../format/numbers";
 
 /** Nested values are JSON. */
@@ -8,9 +8,11 @@ export function cellText(cell: Exclude<Cell, null>): string {
   return typeof cell === "object" ? JSON.stringify(cell) : String(cell);
 }
 
-/** With a head; null is an empty field. */
-export function csvOf({ columns, rows }: SqlAnswer): string {
-  const lines = [columns.map(({ name }) => csvField(name)), ...rows.map((row) => row.map((cell) => (cell === null ? "" : csvField(cellText(cell)))))];
+/** With a header; null is an empty field. `raw` leaves formulas as they are. */
+export function csvOf({ columns, rows }: SqlAnswer, raw = false): string {
+  const text = raw ? rawCsvField : csvField;
+  const field = (cell: Cell, index: number) => (cell === null ? "" : (columns[index]?.numeric === true ? rawCsvField : text)(cellText(cell)));
+  const lines = [columns.map(({ name }) => text(name)), ...rows.map((row) => row.map(field))];
   return lines.map((fields) => `${fields.join(",")}\r\n`).join("");
 }
 

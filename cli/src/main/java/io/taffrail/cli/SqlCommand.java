@@ -70,6 +70,13 @@ final class SqlCommand implements Callable<Integer> {
     private Format format = Format.table;
 
     @Option(
+            names = "--raw",
+            description =
+                    "With --format csv, do not put an apostrophe before text that a spreadsheet"
+                            + " would evaluate as a formula, such as =1+1.")
+    private boolean isRaw;
+
+    @Option(
             names = "--from",
             paramLabel = "start|N|+N|-N|@TIME",
             defaultValue = "start",
@@ -149,7 +156,7 @@ final class SqlCommand implements Callable<Integer> {
                 switch (format) {
                     case table -> new TablePrinter(out);
                     case json -> new JsonPrinter(out);
-                    case csv -> new CsvPrinter(out);
+                    case csv -> new CsvPrinter(out, isRaw);
                 };
         var progress = new ReadProgress();
         var topics =

@@ -7,6 +7,7 @@ import io.taffrail.schema.format.Misfit;
 import io.taffrail.schema.format.ParsedSchema;
 import io.taffrail.schema.format.RecordCodec.Unions;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -43,18 +44,27 @@ public record ShownRecords(ClusterSchemas schemas, boolean isForInput) {
                         stored.leaderEpoch());
     }
 
-    private byte @Nullable [] show(ConsumerRecord<byte[], byte[]> record, boolean isKey) {
+    /** The schema of a key or value that is not null. */
+    public Optional<ParsedSchema> schema(ConsumerRecord<byte[], byte[]> record, boolean isKey) {
+        SchemaHeader header = header(record, isKey);
+        return header == null
+                ? schemas.byPrefix(record.topic(), isKey, isKey ? record.key() : record.value())
+                : schemas.byHeader(header);
+    }
+
+    private static @Nullable SchemaHeader header(ConsumerRecord<?, ?> record, boolean isKey) {
+        Header last = record.headers().lastHeader(SchemaHeader.name(isKey));
+        return last == null ? null : SchemaHeader.parse(last.value());
+    }
+
+    /** The key or value as it is to be shown; the stored array if it is not decoded. */
+    public byte @Nullable [] show(ConsumerRecord<byte[], byte[]> record, boolean isKey) {
         byte[] data = isKey ? record.key() : record.value();
         if (data == null) {
             return null;
         }
-        Header last = record.headers().lastHeader(SchemaHeader.name(isKey));
-        SchemaHeader header = last == null ? null : SchemaHeader.parse(last.value());
-        ParsedSchema schema =
-                (header == null
-                                ? schemas.byPrefix(record.topic(), isKey, data)
-                                : schemas.byHeader(header))
-                        .orElse(null);
+        SchemaHeader header = header(record, isKey);
+        ParsedSchema schema = schema(record, isKey).orElse(null);
         if (schema == null) {
             return data;
         }

@@ -1,17 +1,32 @@
 package io.taffrail.cli.sql;
 
+import de.siegmar.fastcsv.writer.CsvWriter;
+import de.siegmar.fastcsv.writer.QuoteStrategies;
 import java.io.PrintStream;
+import java.io.StringWriter;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Comma-separated values (RFC 4180) with a head; null is an empty field. */
+/** CSV (RFC 4180) with a header. Null is an empty field, and the empty string is {@code ""}. */
 public final class CsvPrinter implements ResultPrinter {
 
-    private final PrintStream out;
+    /** Spreadsheets evaluate a cell that starts with one of these, unless it is a number. */
+    private static final Pattern FORMULA =
+            Pattern.compile("(?![+-]?\\d+(?:\\.\\d+)?(?:[eE][+-]?\\d+)?\\z)[=+\\-@\\t\\r]");
 
-    public CsvPrinter(PrintStream out) {
+    private final PrintStream out;
+    private final boolean isRaw;
+    private final StringWriter line = new StringWriter();
+    private final CsvWriter csv =
+            CsvWriter.builder().quoteStrategy(QuoteStrategies.EMPTY).bufferSize(0).build(line);
+
+    /**
+     * @param isRaw whether text that looks like a formula is written without a leading apostrophe
+     */
+    public CsvPrinter(PrintStream out, boolean isRaw) {
         this.out = out;
+        this.isRaw = isRaw;
     }
 
     @Override
@@ -21,21 +36,23 @@ public final class CsvPrinter implements ResultPrinter {
 
     @Override
     public boolean row(List<@Nullable Object> cells) {
-        print(cells.stream().map(CsvPrinter::field).toList());
+        print(cells);
         return !out.checkError();
     }
 
-    private void print(List<String> fields) {
-        out.print(fields.stream().map(CsvPrinter::quoted).collect(Collectors.joining(",")));
-        out.print("\r\n");
+    private void print(List<? extends @Nullable Object> cells) {
+        csv.writeRecord(cells.stream().map(this::field).toList());
+        out.print(line);
+        line.getBuffer().setLength(0);
     }
 
-    private static String field(@Nullable Object cell) {
-        return cell == null ? "" : Text.of(cell);
-    }
-
-    private static String quoted(String field) {
-        boolean isPlain = field.chars().noneMatch(each -> "\",\r\n".indexOf(each) >= 0);
-        return isPlain ? field : '"' + field.replace("\"", "\"\"") + '"';
+    private @Nullable String field(@Nullable Object cell) {
+        if (cell == null) {
+            return null;
+        }
+        String text = Text.of(cell);
+        boolean isFormula =
+                !isRaw && !(cell instanceof Number) && FORMULA.matcher(text).lookingAt();
+        return isFormula ? "'" + text : text;
     }
 }

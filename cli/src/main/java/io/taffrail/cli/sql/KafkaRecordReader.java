@@ -1,7 +1,6 @@
 package io.taffrail.cli.sql;
 
 import io.taffrail.cli.command.CommandFailure;
-import io.taffrail.cli.schema.ShownRecords;
 import io.taffrail.sql.RecordReader;
 import io.taffrail.sql.TopicRecord;
 import java.time.Duration;
@@ -13,7 +12,6 @@ import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /** Takes one range after the other from those that are left, and reads it. */
@@ -24,7 +22,7 @@ final class KafkaRecordReader implements RecordReader {
 
     private final Consumer<byte[], byte[]> consumer;
     private final Queue<OffsetRange> left;
-    private final ShownRecords shown;
+    private final RecordDecoder decoder;
     private final ReadProgress progress;
     private final BooleanSupplier isStopped;
     private @Nullable OffsetRange range;
@@ -36,12 +34,12 @@ final class KafkaRecordReader implements RecordReader {
     KafkaRecordReader(
             Consumer<byte[], byte[]> consumer,
             Queue<OffsetRange> left,
-            ShownRecords shown,
+            RecordDecoder decoder,
             ReadProgress progress,
             BooleanSupplier isStopped) {
         this.consumer = consumer;
         this.left = left;
-        this.shown = shown;
+        this.decoder = decoder;
         this.progress = progress;
         this.isStopped = isStopped;
     }
@@ -92,31 +90,10 @@ final class KafkaRecordReader implements RecordReader {
         List<TopicRecord> records = new ArrayList<>(polled.count());
         for (ConsumerRecord<byte[], byte[]> record : polled) {
             if (record.offset() < now.endOffset()) {
-                records.add(read(record, shown));
+                records.add(decoder.decode(record));
             }
         }
         return records;
-    }
-
-    static TopicRecord read(ConsumerRecord<byte[], byte[]> stored, ShownRecords shown) {
-        ConsumerRecord<byte[], byte[]> record = shown.show(stored);
-        return new TopicRecord(
-                record.partition(),
-                record.offset(),
-                record.timestamp(),
-                record.key(),
-                record.value(),
-                record.value() != stored.value(),
-                headers(record));
-    }
-
-    private static List<TopicRecord.Header> headers(ConsumerRecord<?, ?> record) {
-        List<TopicRecord.Header> headers = List.of();
-        for (Header header : record.headers()) {
-            headers = headers.isEmpty() ? new ArrayList<>() : headers;
-            headers.add(new TopicRecord.Header(header.key(), header.value()));
-        }
-        return headers;
     }
 
     @Override

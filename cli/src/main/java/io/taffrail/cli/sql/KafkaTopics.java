@@ -3,14 +3,16 @@ package io.taffrail.cli.sql;
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.schema.ShownRecords;
+import io.taffrail.schema.format.TypeDescription;
+import io.taffrail.sql.RecordParts;
 import io.taffrail.sql.TopicLog;
-import io.taffrail.sql.TopicRecord;
 import io.taffrail.sql.Topics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Set;
@@ -110,11 +112,31 @@ public final class KafkaTopics implements Topics {
             }
             return new KafkaTopicLog(
                     newest(consumer, partitions),
+                    () -> new RecordDecoder(shown.get(), RecordParts.VALUE),
+                    () -> valueType(topic),
                     read,
-                    left ->
+                    (left, parts) ->
                             new KafkaRecordReader(
-                                    consumer(), left, shown.get(), progress, () -> isStopped),
+                                    consumer(),
+                                    left,
+                                    new RecordDecoder(shown.get(), parts),
+                                    progress,
+                                    () -> isStopped),
                     progress);
+        }
+    }
+
+    /** A topic without schemas can be queried while the registry is unavailable. */
+    private Optional<String> valueType(String topic) {
+        try {
+            return cluster.findGateway()
+                    .flatMap(_ -> shown.get().schemas().latest(topic + "-value"))
+                    .map(latest -> TypeDescription.of(latest.schema()));
+        } catch (CommandFailure e) {
+            notes.accept(
+                    "%s: The columns are inferred from its records, because the schema lookup failed. %s"
+                            .formatted(topic, e.getMessage()));
+            return Optional.empty();
         }
     }
 
@@ -150,11 +172,11 @@ public final class KafkaTopics implements Topics {
      * has columns too. Offsets without records, such as the ends of transactions, make it look
      * further back.
      */
-    private List<TopicRecord> newest(
+    private List<ConsumerRecord<byte[], byte[]>> newest(
             Consumer<byte[], byte[]> consumer, Set<TopicPartition> partitions) {
         Map<TopicPartition, Long> starts = consumer.beginningOffsets(partitions);
         Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-        List<TopicRecord> found = List.of();
+        List<ConsumerRecord<byte[], byte[]>> found = List.of();
         boolean isWhole = false;
         long span = Math.max(1, SAMPLE_RECORDS / Math.max(1, partitions.size()));
         for (; found.isEmpty() && !isWhole; span *= SAMPLE_RECORDS) {
@@ -170,18 +192,15 @@ public final class KafkaTopics implements Topics {
         return found;
     }
 
-    private List<TopicRecord> read(
+    private List<ConsumerRecord<byte[], byte[]>> read(
             Consumer<byte[], byte[]> consumer, Map<TopicPartition, Long> ends) {
-        List<TopicRecord> records = new ArrayList<>();
-        ShownRecords sample = shown.get();
+        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
         long untilNs = System.nanoTime() + SAMPLE_TIME_MAX.toNanos();
         while (records.size() < SAMPLE_RECORDS
                 && System.nanoTime() < untilNs
                 && ends.entrySet().stream()
                         .anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
-            for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(250))) {
-                records.add(KafkaRecordReader.read(record, sample));
-            }
+            consumer.poll(Duration.ofMillis(250)).forEach(records::add);
         }
         return records;
     }

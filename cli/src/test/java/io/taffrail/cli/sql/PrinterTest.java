@@ -54,7 +54,29 @@ class PrinterTest {
 
     @Test
     void csvQuotesWhatNeedsIt() {
-        assertThat(print(CsvPrinter::new))
+        assertThat(print(out -> new CsvPrinter(out, false)))
                 .isEqualTo("name,n,n\r\n\"a, \"\"b\"\"\",5,\r\n\"{\"\"x\"\":1.10}\",12000,0.5\r\n");
+    }
+
+    @Test
+    void csvDistinguishesNullFromTheEmptyString() {
+        assertThat(csv(false, "", null, "a\nb")).isEqualTo("\"\",,\"a\nb\"\r\n");
+    }
+
+    @Test
+    void csvKeepsFormulasAsTextUnlessItIsRaw() {
+        Object[] cells = {
+            "=1+1", "@a", "+a", "-1+1", "\t=1", "-1.5", -2L, Double.NEGATIVE_INFINITY
+        };
+
+        assertThat(csv(false, cells)).isEqualTo("'=1+1,'@a,'+a,'-1+1,'\t=1,-1.5,-2,-Infinity\r\n");
+        assertThat(csv(true, cells)).isEqualTo("=1+1,@a,+a,-1+1,\t=1,-1.5,-2,-Infinity\r\n");
+    }
+
+    private static String csv(boolean isRaw, Object... cells) {
+        var bytes = new ByteArrayOutputStream();
+        new CsvPrinter(new PrintStream(bytes, true, StandardCharsets.UTF_8), isRaw)
+                .row(Arrays.asList(cells));
+        return bytes.toString(StandardCharsets.UTF_8);
     }
 }

@@ -1,73 +1,88 @@
 package io.taffrail.sql;
 
-import java.sql.Array;
-import java.sql.Blob;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Timestamp;
-import java.time.Instant;
-import java.time.OffsetDateTime;
+import java.io.ByteArrayOutputStream;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.LocalDate;
+import java.time.LocalTime;
 import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import org.duckdb.DuckDBStruct;
-import org.jspecify.annotations.Nullable;
+import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** The values of an answer as {@link ResultSink} takes them. Times are in UTC. */
+/** Converts the engine's text for a scalar to the value that {@link ResultSink} takes. */
 final class Cells {
 
-    private static final String TIME = "TIMESTAMP WITH TIME ZONE";
+    private static final Pattern DATE_TIME =
+            Pattern.compile("(\\d+)-(\\d+)-(\\d+)( \\(BC\\))?(?: ([\\d:.]+)(\\+00)?)?");
+
+    private static final Pattern ZONED_TIME = Pattern.compile("([\\d:.]+)([+-].*)");
 
     private Cells() {}
 
-    static @Nullable Object of(ResultSet rows, int column) throws SQLException {
-        if (rows.getMetaData().getColumnTypeName(column).equals(TIME)) {
-            // The driver's objects depend on the time zone of this machine.
-            long micros = rows.getLong(column);
-            return rows.wasNull() ? null : time(micros);
-        }
-        return plain(rows.getObject(column));
-    }
-
-    private static String time(long micros) {
-        return Instant.EPOCH.plus(micros, ChronoUnit.MICROS).toString();
-    }
-
-    private static @Nullable Object plain(@Nullable Object value) throws SQLException {
-        return switch (value) {
-            case null -> null;
-            case Number number -> number;
-            case Boolean bool -> bool;
-            case String text -> text;
-            case org.duckdb.JsonNode json -> new JsonText(json.toString());
-            case Timestamp time -> time.toLocalDateTime().toString();
-            case OffsetDateTime time -> time.withOffsetSameInstant(ZoneOffset.UTC).toString();
-            case Blob bytes ->
-                    Base64.getEncoder().encodeToString(bytes.getBytes(1, (int) bytes.length()));
-            case DuckDBStruct struct -> map(struct.getMap());
-            case Map<?, ?> map -> map(map);
-            case Array array -> list((Object[]) array.getArray());
-            default -> value.toString();
+    /** Times are in ISO 8601 and UTC, and bytes in base64. */
+    static Object of(String type, String text) {
+        return switch (type) {
+            case "BOOLEAN" -> Boolean.valueOf(text);
+            case "TINYINT", "SMALLINT", "INTEGER", "UTINYINT", "USMALLINT" -> Integer.valueOf(text);
+            case "BIGINT", "UINTEGER" -> Long.valueOf(text);
+            case "UBIGINT", "HUGEINT", "UHUGEINT" -> new BigInteger(text);
+            case "DECIMAL" -> new BigDecimal(text);
+            case "FLOAT" -> Float.valueOf(fraction(text));
+            case "DOUBLE" -> Double.valueOf(fraction(text));
+            case "JSON", "VARIANT" -> new JsonText(text);
+            case "BLOB" -> base64(text);
+            case "TIME", "TIME_NS" -> time(text);
+            case "TIME WITH TIME ZONE" -> zonedTime(text);
+            default -> type.equals("DATE") || type.startsWith("TIMESTAMP") ? dateTime(text) : text;
         };
     }
 
-    private static List<@Nullable Object> list(@Nullable Object[] values) throws SQLException {
-        List<@Nullable Object> list = new ArrayList<>(values.length);
-        for (Object value : values) {
-            list.add(plain(value));
-        }
-        return list;
+    private static String fraction(String text) {
+        return text.replace("nan", "NaN").replace("inf", "Infinity");
     }
 
-    private static Map<String, @Nullable Object> map(Map<?, ?> values) throws SQLException {
-        Map<String, @Nullable Object> map = new LinkedHashMap<>();
-        for (Map.Entry<?, ?> each : values.entrySet()) {
-            map.put(String.valueOf(plain(each.getKey())), plain(each.getValue()));
+    private static String time(String text) {
+        return text.startsWith("24") ? "24:00" : LocalTime.parse(text).toString();
+    }
+
+    private static String zonedTime(String text) {
+        Matcher time = ZONED_TIME.matcher(text);
+        return time.matches() ? time(time.group(1)) + ZoneOffset.of(time.group(2)) : text;
+    }
+
+    /** Infinity stays as the engine writes it. */
+    private static String dateTime(String text) {
+        Matcher time = DATE_TIME.matcher(text);
+        if (!time.matches()) {
+            return text;
         }
-        return map;
+        int year = Integer.parseInt(time.group(1));
+        LocalDate date =
+                LocalDate.of(
+                        time.group(4) == null ? year : 1 - year,
+                        Integer.parseInt(time.group(2)),
+                        Integer.parseInt(time.group(3)));
+        if (time.group(5) == null) {
+            return date.toString();
+        }
+        var local = date.atTime(LocalTime.parse(time.group(5)));
+        return time.group(6) == null
+                ? local.toString()
+                : local.toInstant(ZoneOffset.UTC).toString();
+    }
+
+    /** The engine writes a byte that is not printable as {@code \xFF}. */
+    private static String base64(String text) {
+        var bytes = new ByteArrayOutputStream(text.length());
+        int at = 0;
+        while (at < text.length()) {
+            boolean isEscaped = text.charAt(at) == '\\';
+            bytes.write(
+                    isEscaped ? HexFormat.fromHexDigits(text, at + 2, at + 4) : text.charAt(at));
+            at += isEscaped ? 4 : 1;
+        }
+        return Base64.getEncoder().encodeToString(bytes.toByteArray());
     }
 }

@@ -1,31 +1,59 @@
 package io.taffrail.sql;
 
-/** A column of a topic, and where in a record its values are. */
-record Column(String name, ColumnType type, Place place) {
+import io.taffrail.sql.ValueType.Scalar;
+import java.util.List;
+import org.duckdb.DuckDBColumnType;
 
-    static final Column COUNTED = new Column("", ColumnType.WHOLE, Place.NOWHERE);
+/**
+ * A column of a topic, and where in a record its values are.
+ *
+ * @param warnings for a statement that reads the column
+ */
+record Column(String name, ValueType type, Place place, List<String> warnings) {
+
+    static final Column COUNTED = new Column("", ValueType.LONG, Place.NOWHERE, List.of());
 
     enum Place {
         PARTITION,
         OFFSET,
         TIMESTAMP,
         KEY,
-        /** The member of the same name, of a value that is a JSON object. */
-        MEMBER,
+        /** The field of the same name, of a value that is a JSON object. */
+        FIELD,
         HEADERS,
         VALUE,
         /** The engine counts rows, and wants no values. */
         NOWHERE
     }
 
-    /** How the view of the topic takes it from the engine's function. */
+    /** The type in which the table function returns it. The view casts text to all others. */
+    DuckDBColumnType vectorType() {
+        if (place == Place.TIMESTAMP) {
+            return DuckDBColumnType.TIMESTAMP_WITH_TIME_ZONE;
+        }
+        if (!(type instanceof Scalar scalar)) {
+            return DuckDBColumnType.VARCHAR;
+        }
+        return switch (scalar.kind()) {
+            case BOOLEAN -> DuckDBColumnType.BOOLEAN;
+            case LONG -> DuckDBColumnType.BIGINT;
+            case DOUBLE -> DuckDBColumnType.DOUBLE;
+            default -> DuckDBColumnType.VARCHAR;
+        };
+    }
+
+    /** How the view of the topic takes it from the table function. */
     String expression() {
         String quoted = Names.quoted(name);
-        if (type != ColumnType.JSON) {
+        if (vectorType() != DuckDBColumnType.VARCHAR || type.equals(ValueType.TEXT)) {
             return quoted;
         }
+        if (!type.equals(ValueType.JSON)) {
+            String text = type instanceof Scalar ? quoted : quoted + "::JSON";
+            return "CAST(%s AS %s) AS %s".formatted(text, type.sql(), quoted);
+        }
         String json = "TRY_CAST(" + quoted + " AS JSON)";
-        // A value that is no JSON stays readable, as a string of JSON.
+        // A value that is not JSON stays readable, as a JSON string.
         return place == Place.VALUE
                 ? "CASE WHEN %s IS NULL OR json_valid(%s) THEN %s ELSE to_json(%s) END AS %s"
                         .formatted(quoted, quoted, json, quoted, quoted)

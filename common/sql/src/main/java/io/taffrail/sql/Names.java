@@ -1,5 +1,6 @@
 package io.taffrail.sql;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -14,6 +15,13 @@ final class Names {
 
     static String quoted(String name) {
         return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    /** Whether a field's name can be an identifier. */
+    static boolean isUsable(String field) {
+        return !field.isEmpty()
+                && field.indexOf(0) < 0
+                && StandardCharsets.UTF_8.newEncoder().canEncode(field);
     }
 
     /** The topic that a statement means. */

@@ -1,5 +1,6 @@
 package io.taffrail.sql;
 
+import io.taffrail.sql.Column.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -54,7 +55,7 @@ final class RecordsFunction implements DuckDBTableFunction<TopicTable, TableScan
         TopicTable table = tables.get(info.getParameter(0).getInt());
         table.columns()
                 .all()
-                .forEach(column -> info.addResultColumn(column.name(), column.type().stored));
+                .forEach(column -> info.addResultColumn(column.name(), column.vectorType()));
         info.setCardinality(table.log().records(), false);
         return table;
     }
@@ -69,7 +70,16 @@ final class RecordsFunction implements DuckDBTableFunction<TopicTable, TableScan
             long column = info.getColumnIndex(i);
             used.add(column >= 0 && column < all.size() ? all.get((int) column) : Column.COUNTED);
         }
-        return new TableScan(table, List.copyOf(used), table.log().scan());
+        used.forEach(column -> column.warnings().forEach(table.warnings()::add));
+        var parts =
+                new RecordParts(
+                        reads(used, Place.KEY),
+                        reads(used, Place.VALUE) || reads(used, Place.FIELD));
+        return new TableScan(table, List.copyOf(used), table.log().scan(parts));
+    }
+
+    private static boolean reads(List<Column> used, Place place) {
+        return used.stream().anyMatch(column -> column.place() == place);
     }
 
     @Override

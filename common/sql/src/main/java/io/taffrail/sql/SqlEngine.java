@@ -4,20 +4,13 @@ import io.taffrail.sql.ResultSink.ResultColumn;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Properties;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.duckdb.DuckDBChunkedResult;
 import org.duckdb.DuckDBFunctions;
+import org.duckdb.DuckDBPreparedStatement;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -28,20 +21,10 @@ import tools.jackson.databind.JsonNode;
  */
 public final class SqlEngine implements AutoCloseable {
 
-    /** How the engine names what it lacks; a name like that of a file is one to it. */
-    private static final Pattern MISSING =
-            Pattern.compile(
-                    "Table with name \"?(.+?)\"? does not exist"
-                            + "|Cannot (?:access|open) file \"(.+?)\"");
-
-    private static final Pattern SHOW_TABLES =
-            Pattern.compile("\\s*SHOW\\s+(ALL\\s+)?TABLES[\\s;]*", Pattern.CASE_INSENSITIVE);
-
     private final Topics topics;
     private final RecordsFunction records;
     private final Connection engine;
     private final StatementParser parser;
-    private final Set<String> views = new HashSet<>();
     private volatile @Nullable Statement running;
     private volatile boolean isCancelled;
 
@@ -105,16 +88,17 @@ public final class SqlEngine implements AutoCloseable {
     public void run(String statement, ResultSink sink) {
         try {
             JsonNode tree = parser.parse(statement);
-            if (SHOW_TABLES.matcher(statement).matches()) {
-                showTopics();
-            }
-            try (PreparedStatement prepared = prepare(statement, tree)) {
+            List<ResultColumn> columns =
+                    new TopicViews(topics, records, parser, tree).bind(statement);
+            var result = new TextResult(columns);
+            try (PreparedStatement prepared =
+                    engine.prepareStatement(result.query(statement, parser))) {
                 running = prepared;
                 if (!isCancelled) {
-                    try (ResultSet rows = prepared.executeQuery()) {
-                        pass(rows, sink);
-                    }
+                    pass(result, prepared, sink);
                 }
+            } catch (SQLException e) {
+                throw new SQLException(result.reason(e), e);
             } finally {
                 running = null;
             }
@@ -138,10 +122,10 @@ public final class SqlEngine implements AutoCloseable {
         }
     }
 
-    /** What the answer does not say: values that did not fit into their columns. */
+    /** Warnings about the columns that the statement has read. */
     public List<String> notes() {
         return records.tables().stream()
-                .flatMap(table -> table.misfits().notes(table.topic()).stream())
+                .flatMap(table -> table.warnings().lines(table.topic()).stream())
                 .toList();
     }
 
@@ -154,109 +138,28 @@ public final class SqlEngine implements AutoCloseable {
         }
     }
 
-    /** The engine finds the tables of a statement; each that it lacks is a topic, or a mistake. */
-    private PreparedStatement prepare(String statement, JsonNode tree) throws SQLException {
-        while (true) {
-            try {
-                return engine.prepareStatement(statement);
-            } catch (SQLException e) {
-                Matcher missing = MISSING.matcher(String.valueOf(e.getMessage()));
-                String table =
-                        !missing.find()
-                                ? null
-                                : missing.group(1) == null ? missing.group(2) : missing.group(1);
-                if (table == null || !views.add(table)) {
-                    throw e;
-                }
-                requireOneSpelling(table, tree);
-                addTopic(table, new TimeBound(parser, tree).of(table));
+    private void pass(TextResult result, PreparedStatement prepared, ResultSink sink)
+            throws SQLException {
+        try (DuckDBChunkedResult chunks = prepared.unwrap(DuckDBPreparedStatement.class).query()) {
+            sink.columns(result.columns());
+            boolean isComplete =
+                    result.read(
+                            chunks,
+                            row -> {
+                                requireRunning();
+                                return sink.row(row);
+                            });
+            if (isComplete) {
+                // A reader that is stopped ends as if it had no more records.
+                requireRunning();
             }
         }
     }
 
-    /** Topics may differ in upper and lower case only, and tables cannot. */
-    private static void requireOneSpelling(String table, JsonNode tree) {
-        for (String other : tree.findValuesAsString("table_name")) {
-            if (other.equalsIgnoreCase(table) && !other.equals(table)) {
-                throw new SqlFailure(
-                        ("%s and %s are the same table name in SQL: spell the name consistently, or query one topic"
-                                        + " at a time")
-                                .formatted(table, other));
-            }
-        }
-    }
-
-    private void addTopic(String name, OptionalLong sinceMs) throws SQLException {
-        Optional<String> topic = Names.find(name, topics.names());
-        if (topic.isEmpty()) {
-            topics.onUnknown(name);
-            throw new SqlFailure(
-                    "there is no topic " + name + similar(name) + "; SHOW TABLES lists the topics");
-        }
-        TopicTable table = TopicTable.of(topic.get(), topics.open(topic.get(), sinceMs));
-        execute(
-                "CREATE VIEW %s AS SELECT %s FROM %s"
-                        .formatted(
-                                Names.quoted(name),
-                                table.columns().expressions(),
-                                records.call(table)));
-    }
-
-    private void execute(String statement) throws SQLException {
-        try (Statement executed = engine.createStatement()) {
-            executed.execute(statement);
-        }
-    }
-
-    /** The engine then lists them as it would list tables. */
-    private void showTopics() throws SQLException {
-        for (String topic : topics.names()) {
-            if (!topic.startsWith("__")) {
-                execute("CREATE VIEW IF NOT EXISTS " + Names.quoted(topic) + " AS SELECT 1");
-            }
-        }
-    }
-
-    private String similar(String name) throws SQLException {
-        List<String> names = new ArrayList<>();
-        try (PreparedStatement ranked =
-                engine.prepareStatement(
-                        "SELECT jaro_winkler_similarity(lower(?::VARCHAR), lower(?::VARCHAR)) > 0.8")) {
-            for (String topic : topics.names()) {
-                ranked.setString(1, name);
-                ranked.setString(2, topic);
-                try (ResultSet answer = ranked.executeQuery()) {
-                    if (answer.next() && answer.getBoolean(1)) {
-                        names.add(topic);
-                    }
-                }
-            }
-        }
-        names.sort(null);
-        return names.isEmpty()
-                ? ""
-                : ": did you mean "
-                        + String.join(" or ", names.subList(0, Math.min(3, names.size())));
-    }
-
-    private void pass(ResultSet rows, ResultSink sink) throws SQLException {
-        ResultSetMetaData types = rows.getMetaData();
-        List<ResultColumn> columns = new ArrayList<>();
-        for (int i = 1; i <= types.getColumnCount(); i++) {
-            columns.add(new ResultColumn(types.getColumnName(i), types.getColumnTypeName(i)));
-        }
-        sink.columns(columns);
-        boolean isWanted = true;
-        while (isWanted && rows.next()) {
-            // The driver's own cancellation does not end an answer that is being read.
-            if (isCancelled) {
-                throw new SqlFailure(RecordsFunction.STOPPED);
-            }
-            List<@Nullable Object> cells = new ArrayList<>(columns.size());
-            for (int i = 1; i <= columns.size(); i++) {
-                cells.add(Cells.of(rows, i));
-            }
-            isWanted = sink.row(cells);
+    /** The driver's own cancellation does not end a result that is being read. */
+    private void requireRunning() {
+        if (isCancelled) {
+            throw new SqlFailure(RecordsFunction.STOPPED);
         }
     }
 

@@ -4,8 +4,12 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -16,11 +20,12 @@ record StatementParser(Connection engine) {
     private static final Pattern EXPLAIN =
             Pattern.compile("\\s*EXPLAIN(\\s+ANALYZE)?\\s", Pattern.CASE_INSENSITIVE);
 
+    private static final Pattern START = Pattern.compile("^[;\\s]+");
     private static final Pattern END = Pattern.compile("[;\\s]+$");
 
-    /** Since 2.0 a SELECT may begin with parts that write. */
-    private static final Pattern WRITING =
-            Pattern.compile("\"(INSERT|UPDATE|DELETE|MERGE|COPY|CREATE|ALTER|DROP)\\w*_NODE\"");
+    /** Since DuckDB 2.0, a query can contain nodes that write. */
+    private static final Set<String> READING_NODES =
+            Set.of("SELECT_NODE", "SET_OPERATION_NODE", "CTE_NODE", "RECURSIVE_CTE_NODE");
 
     /**
      * The statement as a tree.
@@ -39,7 +44,7 @@ record StatementParser(Connection engine) {
             JsonNode asTable = tree("FROM (" + END.matcher(statement).replaceFirst("") + "\n)");
             tree = asTable.path("error").asBoolean(true) ? tree : asTable;
         }
-        if (isOther(tree) || WRITING.matcher(tree.toString()).find()) {
+        if (isOther(tree) || objects(tree).anyMatch(StatementParser::writes)) {
             throw new SqlFailure(
                     "only read-only statements are supported: SELECT, WITH, FROM, DESCRIBE, SUMMARIZE, SHOW"
                             + " TABLES and EXPLAIN");
@@ -56,6 +61,54 @@ record StatementParser(Connection engine) {
                             : "found " + statements + " statements: run one at a time");
         }
         return tree;
+    }
+
+    /** All objects of a tree, at any depth. */
+    static Stream<JsonNode> objects(JsonNode tree) {
+        List<JsonNode> all = new ArrayList<>(List.of(tree));
+        for (int i = 0; i < all.size(); i++) {
+            all.get(i).valueStream().filter(JsonNode::isContainer).forEach(all::add);
+        }
+        return all.stream().filter(JsonNode::isObject);
+    }
+
+    private static boolean writes(JsonNode node) {
+        String type = node.path("type").asString("");
+        return type.endsWith("_NODE") && !READING_NODES.contains(type);
+    }
+
+    /** Whether it is SHOW TABLES or SHOW ALL TABLES. */
+    static boolean listsTables(JsonNode tree) {
+        return objects(tree)
+                .filter(node -> node.path("type").asString("").equals("SHOW_REF"))
+                .map(node -> node.path("table_name").asString(""))
+                .anyMatch(
+                        name -> name.equals("\"tables\"") || name.equals("__show_tables_expanded"));
+    }
+
+    /** Whether it certainly reads no column, as {@code SELECT count(*) FROM orders}. */
+    static boolean readsNoColumn(JsonNode tree) {
+        JsonNode from = tree.path("statements").path(0).path("node").path("from_table");
+        return from.path("type").asString("").equals("BASE_TABLE")
+                && from.path("column_name_alias").isEmpty()
+                && objects(tree)
+                        .filter(node -> node.has("class"))
+                        .allMatch(node ->
+                                node.path("function_name").asString("").equals("count_star"));
+    }
+
+    /** The statement without its final semicolons, so that it can be a subquery. */
+    String withoutEnd(String statement) throws SQLException {
+        String text =
+                START.matcher(statement).replaceFirst(found -> found.group().replace(';', ' '));
+        // Only the parser knows which semicolons are in strings or comments.
+        for (int end = text.length(); end > 0; end = text.lastIndexOf(';', end - 1)) {
+            String query = text.substring(0, end);
+            if (!tree("FROM (" + query + "\n)").path("error").asBoolean(true)) {
+                return query;
+            }
+        }
+        return text;
     }
 
     /** Whether it was understood, and is no query. */

@@ -1,77 +1,76 @@
 package io.taffrail.sql;
 
 import io.taffrail.sql.Column.Place;
+import io.taffrail.sql.ValueType.Kind;
+import io.taffrail.sql.ValueType.Scalar;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
-/** The columns of a topic: what every record has, and the members of its newest values. */
-record TableColumns(List<Column> all) {
+/**
+ * The columns of a topic for one statement: what every record has, and the fields of its values.
+ *
+ * @param retypable see {@link TypeChoice#retypable}
+ */
+record TableColumns(List<Column> all, List<FieldUse> retypable) {
 
-    /** Objects with more members have names that are data. */
-    private static final int MEMBERS_MAX = 1_000;
-
-    static TableColumns of(List<TopicRecord> newest) {
-        Map<String, ColumnType> members = new LinkedHashMap<>();
-        boolean isJson = false;
-        boolean isText = false;
-        for (TopicRecord record : newest) {
-            byte[] value = record.value();
-            if (value == null) {
-                continue;
-            }
-            JsonNode json = parse(value);
-            isJson |= json.isContainer();
-            isText |= !json.isContainer();
-            if (json.isObject()) {
-                json.forEachEntry((name, member) -> {
-                    if (members.containsKey(name) || members.size() < MEMBERS_MAX) {
-                        members.merge(
-                                name, ColumnType.of(member, record.hasSchema()), ColumnType::with);
-                    }
-                });
-            }
-        }
-        return of(members, isJson && !isText ? ColumnType.JSON : ColumnType.TEXT);
-    }
-
-    private static JsonNode parse(byte[] value) {
-        try {
-            return JsonMapper.shared().readTree(value);
-        } catch (JacksonException e) {
-            return JsonMapper.shared().missingNode();
-        }
-    }
-
-    private static TableColumns of(Map<String, ColumnType> members, ColumnType value) {
+    /**
+     * @param retyped see {@link TypeChoice#TypeChoice}
+     */
+    static TableColumns of(TopicSample sample, FieldUse row, Set<FieldUse> retyped) {
         List<Column> head =
                 List.of(
-                        new Column("partition", ColumnType.WHOLE, Place.PARTITION),
-                        new Column("offset", ColumnType.WHOLE, Place.OFFSET),
-                        new Column("timestamp", ColumnType.TIME, Place.TIMESTAMP),
-                        new Column("key", ColumnType.TEXT, Place.KEY));
+                        own("partition", ValueType.LONG, Place.PARTITION),
+                        own("offset", ValueType.LONG, Place.OFFSET),
+                        own("timestamp", Scalar.of(Kind.TIMESTAMP), Place.TIMESTAMP),
+                        own("key", ValueType.TEXT, Place.KEY));
         List<Column> tail =
                 List.of(
-                        new Column("headers", ColumnType.JSON, Place.HEADERS),
-                        new Column("value", value, Place.VALUE));
-        var taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        head.forEach(column -> taken.add(column.name()));
-        tail.forEach(column -> taken.add(column.name()));
+                        own("headers", ValueType.JSON, Place.HEADERS),
+                        own(
+                                "value",
+                                sample.isJson() ? ValueType.JSON : ValueType.TEXT,
+                                Place.VALUE));
+        Map<String, Column> taken = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        head.forEach(column -> taken.put(column.name(), column));
+        tail.forEach(column -> taken.put(column.name(), column));
         List<Column> all = new ArrayList<>(head);
-        members.forEach((name, type) -> {
-            // Another one of that name is found as value.NAME.
-            if (!name.isEmpty() && taken.add(name)) {
-                all.add(new Column(name, type, Place.MEMBER));
-            }
-        });
+        List<FieldUse> retypable = new ArrayList<>();
+        sample.fields()
+                .forEach((name, shape) -> {
+                    FieldUse use = row.field(name);
+                    if (!Names.isUsable(name) || shape.isRetired && !use.isNamed()) {
+                        return;
+                    }
+                    Column other = taken.get(name);
+                    if (other != null) {
+                        other.warnings().add(hidden(name, other));
+                        return;
+                    }
+                    var choice = new TypeChoice(retyped);
+                    ValueType type = choice.column(name, shape, use);
+                    var column = new Column(name, type, Place.FIELD, choice.warnings());
+                    taken.put(name, column);
+                    all.add(column);
+                    retypable.addAll(choice.retypable());
+                });
         all.addAll(tail);
-        return new TableColumns(List.copyOf(all));
+        return new TableColumns(List.copyOf(all), List.copyOf(retypable));
+    }
+
+    private static Column own(String name, ValueType type, Place place) {
+        return new Column(name, type, place, new ArrayList<>());
+    }
+
+    private static String hidden(String field, Column column) {
+        return column.place() == Place.FIELD
+                ? Warnings.caseConflict(field, column.name())
+                : ("The column %s is part of every record and hides the value's field %s."
+                                + " Read the field with value->>'$.%2$s'.")
+                        .formatted(column.name(), field);
     }
 
     /** What stands between SELECT and FROM in the view of the topic. */

@@ -35,7 +35,7 @@ record TableScan(TopicTable table, List<Column> used, Supplier<RecordReader> rea
         int fill(TableScan scan, DuckDBDataChunkWriter chunk) {
             RecordReader from = reader == null ? scan.readers.get() : reader;
             reader = from;
-            RowWriter to = rows == null ? new RowWriter(scan.used, scan.table.misfits()) : rows;
+            RowWriter to = rows == null ? new RowWriter(scan.table, scan.used) : rows;
             rows = to;
             to.begin(chunk);
             int count = 0;

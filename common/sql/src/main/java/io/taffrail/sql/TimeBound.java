@@ -41,19 +41,24 @@ record TimeBound(StatementParser parser, JsonNode statement) {
     private static final Set<String> STEADY_CLASSES =
             Set.of("CONSTANT", "FUNCTION", "CAST", "TYPE");
 
+    private static final Set<String> QUERIES =
+            Set.of("query", "query_table", "json_execute_serialized_sql");
+
     /** Empty when all records may matter. */
     OptionalLong of(String topic) throws SQLException {
         long uses = tables(statement).filter(table -> isNamed(table, topic)).count();
-        if (uses != 1) {
+        if (uses != 1 || hasHiddenQuery()) {
             // What one use does not want, another may.
             return OptionalLong.empty();
         }
         for (JsonNode query : statement.findParents("where_clause")) {
             JsonNode from = query.path("from_table");
             // With other names for the columns, the time may be called otherwise.
-            if (isNamed(from, topic) && from.path("column_name_alias").isEmpty()) {
+            if (isNamed(from, topic)
+                    && from.path("column_name_alias").isEmpty()
+                    && !isSampled(query)) {
                 for (JsonNode condition : conditions(query.path("where_clause"))) {
-                    JsonNode bound = lowerBound(condition);
+                    JsonNode bound = lowerBound(condition, from);
                     if (isSteady(bound)) {
                         return evaluate(bound);
                     }
@@ -61,6 +66,17 @@ record TimeBound(StatementParser parser, JsonNode statement) {
             }
         }
         return OptionalLong.empty();
+    }
+
+    /** These functions read tables that the tree does not show. */
+    private boolean hasHiddenQuery() {
+        return statement.findValuesAsString("function_name").stream()
+                .anyMatch(name -> QUERIES.contains(name.toLowerCase(Locale.ROOT)));
+    }
+
+    /** A sample is taken before the condition applies. */
+    private static boolean isSampled(JsonNode query) {
+        return query.hasNonNull("sample") || query.path("from_table").hasNonNull("sample");
     }
 
     private static Stream<JsonNode> tables(JsonNode tree) {
@@ -82,22 +98,29 @@ record TimeBound(StatementParser parser, JsonNode statement) {
     }
 
     /** What the time must be above, or a missing node. */
-    private static JsonNode lowerBound(JsonNode condition) {
+    private static JsonNode lowerBound(JsonNode condition, JsonNode table) {
         JsonNode none = condition.path("");
         return switch (condition.path("type").asString("")) {
             case "COMPARE_GREATERTHAN", "COMPARE_GREATERTHANOREQUALTO" ->
-                    isTime(condition.path("left")) ? condition.path("right") : none;
+                    isTime(condition.path("left"), table) ? condition.path("right") : none;
             case "COMPARE_LESSTHAN", "COMPARE_LESSTHANOREQUALTO" ->
-                    isTime(condition.path("right")) ? condition.path("left") : none;
+                    isTime(condition.path("right"), table) ? condition.path("left") : none;
             case "COMPARE_BETWEEN" ->
-                    isTime(condition.path("input")) ? condition.path("lower") : none;
+                    isTime(condition.path("input"), table) ? condition.path("lower") : none;
             default -> none;
         };
     }
 
-    private static boolean isTime(JsonNode expression) {
+    /** Whether it is the table's own column, and not a field or a column of an outer query. */
+    private static boolean isTime(JsonNode expression, JsonNode table) {
         JsonNode names = expression.path("column_names");
-        return names.size() > 0 && names.path(names.size() - 1).asString("").equalsIgnoreCase(TIME);
+        String alias = table.path("alias").asString("");
+        String qualifier = alias.isEmpty() ? table.path("table_name").asString("") : alias;
+        boolean isOwn =
+                names.size() == 1
+                        || names.size() == 2
+                                && names.path(0).asString("").equalsIgnoreCase(qualifier);
+        return isOwn && names.path(names.size() - 1).asString("").equalsIgnoreCase(TIME);
     }
 
     private static boolean isSteady(JsonNode expression) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param timestampMs since 1970, or less than 0 for none
  * @param key as text or JSON where it has a schema, otherwise as it is stored
  * @param value the same
- * @param hasSchema whether the value was written with a schema
+ * @param valueType the description of the schema that decoded the value, or null
  */
 public record TopicRecord(
         int partition,
@@ -17,7 +17,7 @@ public record TopicRecord(
         long timestampMs,
         byte @Nullable [] key,
         byte @Nullable [] value,
-        boolean hasSchema,
+        @Nullable String valueType,
         List<Header> headers) {
 
     private static final int OWN_BYTES = 100;

@@ -1,9 +1,14 @@
 package io.taffrail.sql;
 
-/** A topic that a statement names. */
-record TopicTable(String topic, TopicLog log, TableColumns columns, Misfits misfits) {
-
-    static TopicTable of(String topic, TopicLog log) {
-        return new TopicTable(topic, log, TableColumns.of(log.newest()), new Misfits());
-    }
-}
+/**
+ * A topic that a statement names.
+ *
+ * @param newest the type of its values in the newest schema
+ */
+record TopicTable(
+        String topic,
+        TopicLog log,
+        ValueType newest,
+        TypeDescriptions types,
+        TableColumns columns,
+        Warnings warnings) {}

@@ -3,6 +3,8 @@ package io.taffrail.sql;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs statements as tests want them: in this process, without a folder. */
 final class EngineOfTests {
@@ -19,6 +21,18 @@ final class EngineOfTests {
             engine.run(statement, into(rows));
         }
         return rows;
+    }
+
+    /** Each row as JSON, then each warning. */
+    static List<String> lines(Topics topics, String statement) {
+        List<List<Object>> rows = new ArrayList<>();
+        try (SqlEngine engine = open(topics)) {
+            engine.run(statement, into(rows));
+            return Stream.concat(
+                            rows.stream().map(JsonMapper.shared()::writeValueAsString),
+                            engine.notes().stream())
+                    .toList();
+        }
     }
 
     static ResultSink into(List<List<Object>> rows) {

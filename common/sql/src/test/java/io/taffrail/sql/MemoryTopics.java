@@ -21,9 +21,13 @@ public final class MemoryTopics implements Topics {
 
     private final Map<String, List<TopicRecord>> topics = new TreeMap<>();
     private final Map<String, Supplier<Stream<TopicRecord>>> generated = new TreeMap<>();
+    private final Map<String, String> types = new HashMap<>();
 
     /** The times before which statements wanted no records, by topic. */
     final Map<String, OptionalLong> opened = new HashMap<>();
+
+    /** The parts of the records that the last scan wanted, by topic. */
+    final Map<String, RecordParts> scanned = new HashMap<>();
 
     /** Some orders, and topics whose names or values are special. */
     static MemoryTopics ofShop() {
@@ -39,23 +43,19 @@ public final class MemoryTopics implements Topics {
     }
 
     public static TopicRecord record(long offset, String value) {
-        return new TopicRecord(0, offset, TIME_MS, null, utf8(value), false, List.of());
+        return new TopicRecord(0, offset, TIME_MS, null, utf8(value), null, List.of());
     }
 
     public MemoryTopics with(String topic, String... values) {
         for (String value : values) {
-            with(topic, null, value, false);
+            withRecord(topic, null, value);
         }
         topics.computeIfAbsent(topic, _ -> new ArrayList<>());
         return this;
     }
 
-    public MemoryTopics with(
-            String topic,
-            String key,
-            String value,
-            boolean hasSchema,
-            TopicRecord.Header... headers) {
+    public MemoryTopics withRecord(
+            String topic, String key, String value, TopicRecord.Header... headers) {
         List<TopicRecord> records = topics.computeIfAbsent(topic, _ -> new ArrayList<>());
         long offset = records.size();
         records.add(
@@ -65,13 +65,19 @@ public final class MemoryTopics implements Topics {
                         TIME_MS + offset,
                         key == null ? null : utf8(key),
                         value == null ? null : utf8(value),
-                        hasSchema,
+                        types.get(topic),
                         List.of(headers)));
         return this;
     }
 
     public MemoryTopics with(String topic, Supplier<Stream<TopicRecord>> records) {
         generated.put(topic, records);
+        return this;
+    }
+
+    /** Gives the topic, and the records that are added to it, the description of a schema. */
+    public MemoryTopics withType(String topic, String description) {
+        types.put(topic, description);
         return this;
     }
 
@@ -98,12 +104,18 @@ public final class MemoryTopics implements Topics {
             }
 
             @Override
+            public String valueType() {
+                return types.get(topic);
+            }
+
+            @Override
             public long records() {
                 return 1_000;
             }
 
             @Override
-            public Supplier<RecordReader> scan() {
+            public Supplier<RecordReader> scan(RecordParts parts) {
+                scanned.put(topic, parts);
                 Iterator<TopicRecord> left = records.get().iterator();
                 return () -> new Part(left);
             }

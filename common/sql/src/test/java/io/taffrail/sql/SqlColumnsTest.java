@@ -26,7 +26,7 @@ class SqlColumnsTest {
                         "key VARCHAR",
                         "customer VARCHAR",
                         "total DOUBLE",
-                        "items JSON",
+                        "items STRUCT(id BIGINT)[]",
                         "paid BOOLEAN",
                         "headers JSON",
                         "value JSON");
@@ -34,11 +34,10 @@ class SqlColumnsTest {
 
     @Test
     void everyRecordHasItsPlaceItsTimeItsKeyAndItsHeaders() {
-        topics.with(
+        topics.withRecord(
                 "sent",
                 "k",
                 "v",
-                false,
                 new Header("trace", MemoryTopics.utf8("a")),
                 new Header("trace", MemoryTopics.utf8("b")),
                 new Header("from", MemoryTopics.utf8("web")));
@@ -56,19 +55,6 @@ class SqlColumnsTest {
                                 "v",
                                 "web",
                                 new JsonText("[\"a\",\"b\"]")));
-    }
-
-    @Test
-    void nestedValuesAreJsonAsItWasStored() {
-        topics.with("nested", "{\"a\":{\"b\":[1.10,9007199254740993,\"ü\"]},\"z\":1}");
-
-        assertThat(rows("SELECT a, a.b, a.b->>0, z FROM nested"))
-                .containsExactly(
-                        List.of(
-                                new JsonText("{\"b\":[1.10,9007199254740993,\"ü\"]}"),
-                                new JsonText("[1.1,9007199254740993,\"ü\"]"),
-                                "1.1",
-                                1L));
     }
 
     @Test
@@ -112,25 +98,6 @@ class SqlColumnsTest {
     }
 
     @Test
-    void timesAreTimesWhereASchemaSaysSo() {
-        topics.with(
-                        "typed",
-                        null,
-                        "{\"paid\":\"2026-01-31T10:00:00.5Z\",\"day\":\"2026-01-31\"}",
-                        true)
-                .with("plain", "{\"paid\":\"2026-01-31T10:00:00Z\"}");
-
-        assertThat(rows("SELECT paid, day, typeof(paid), typeof(day) FROM typed"))
-                .containsExactly(
-                        List.of(
-                                "2026-01-31T10:00:00.500Z",
-                                "2026-01-31",
-                                "TIMESTAMP WITH TIME ZONE",
-                                "DATE"));
-        assertThat(rows("SELECT typeof(paid) FROM plain")).containsExactly(List.of("VARCHAR"));
-    }
-
-    @Test
     void bytesThatAreNoTextAreInBase64() {
         topics.with("bits", () -> LongStream.range(0, 1).mapToObj(i -> binary(i)));
 
@@ -140,7 +107,7 @@ class SqlColumnsTest {
 
     private static TopicRecord binary(long offset) {
         byte[] bytes = {-1};
-        return new TopicRecord(0, offset, -1, bytes, bytes, false, List.of());
+        return new TopicRecord(0, offset, -1, bytes, bytes, null, List.of());
     }
 
     private List<List<Object>> rows(String statement) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,9 @@ class SqlEngineTest {
             strings = {
                 "SELECT * FROM orders WHERE total > 1 OR timestamp > now()",
                 "SELECT * FROM orders WHERE timestamp < now()",
+                "FROM orders WHERE timestamp > now() UNION ALL FROM query_table('orders')",
+                "FROM (SELECT now() AS timestamp) t WHERE EXISTS (FROM orders WHERE t.timestamp > now())",
+                "SELECT * FROM orders TABLESAMPLE 2 ROWS WHERE timestamp > now()",
                 "SELECT * FROM orders o(a, b, c, timestamp) WHERE timestamp > now()::VARCHAR",
                 "SELECT * FROM orders WHERE timestamp > now() - random() * INTERVAL 1 HOUR",
                 "SELECT * FROM orders WHERE timestamp > now() UNION ALL SELECT * FROM orders"
@@ -59,6 +63,57 @@ class SqlEngineTest {
     void otherConditionsDoNot(String statement) {
         rows(statement);
         assertThat(topics.opened.get("orders")).isEmpty();
+    }
+
+    @Test
+    void aFieldNamedTimestampDoesNotLimitWhatIsRead() {
+        topics.with("bills", "{\"due\":{\"timestamp\":\"2090-05-01T00:00:00Z\"}}");
+
+        assertThat(
+                        rows(
+                                "SELECT count(*) FROM bills WHERE due.timestamp > TIMESTAMPTZ '2080-01-01'"))
+                .containsExactly(List.of(1L));
+        assertThat(topics.opened.get("bills")).isEmpty();
+    }
+
+    @Test
+    void onlyThePartsThatAStatementUsesAreDecoded() {
+        rows("SELECT count(*) FROM orders");
+        assertThat(topics.scanned.get("orders")).isEqualTo(new RecordParts(false, false));
+        rows("SELECT key, timestamp FROM orders");
+        assertThat(topics.scanned.get("orders")).isEqualTo(new RecordParts(true, false));
+        rows("SELECT sum(total) FROM orders");
+        assertThat(topics.scanned.get("orders")).isEqualTo(new RecordParts(false, true));
+    }
+
+    @RepeatedTest(10)
+    void aFailureAfterTheFirstRowsFailsTheStatement() {
+        topics.with(
+                "late",
+                () ->
+                        LongStream.range(0, 30_000)
+                                .mapToObj(i -> MemoryTopics.record(i, i == 20_000 ? "none" : "1")));
+
+        assertThatThrownBy(() -> rows("SELECT value::INT FROM late"))
+                .isInstanceOf(SqlFailure.class)
+                .hasMessageStartingWith("Conversion Error")
+                .hasMessageContaining("LINE 1: SELECT value::INT FROM late");
+    }
+
+    @Test
+    void aReaderThatFailsAfterTheFirstRowsFailsTheStatement() {
+        topics.with(
+                "broken",
+                () ->
+                        LongStream.range(0, 30_000)
+                                .mapToObj(i -> {
+                                    if (i == 20_000) {
+                                        throw new IllegalArgumentException("the disk is gone");
+                                    }
+                                    return MemoryTopics.record(i, "x");
+                                }));
+
+        assertThatThrownBy(() -> rows("SELECT value FROM broken")).hasMessage("the disk is gone");
     }
 
     @Test

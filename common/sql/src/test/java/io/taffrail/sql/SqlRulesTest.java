@@ -38,6 +38,18 @@ class SqlRulesTest {
         assertThatThrownBy(() -> rows(statement)).isInstanceOf(SqlFailure.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT count(*) FROM orders WHERE customer <> 'CREATE_NODE'",
+                "SELECT count(*) AS \"INSERT_QUERY_NODE\" FROM orders",
+                "SELECT count(*) FROM orders WHERE customer <> ';--'; -- the end; really",
+                "; SELECT count(*) FROM orders -- a; comment\n WHERE true;;"
+            })
+    void stringsNamesAndCommentsAreNotStatements(String statement) {
+        assertThat(rows(statement)).containsExactly(List.of(3L));
+    }
+
     @Test
     void noStatementSeesAFile() throws Exception {
         Path secret = Files.writeString(folder.resolve("secret.csv"), "secret\nword\n");

@@ -1,5 +1,6 @@
 package io.taffrail.sql.process;
 
+import io.taffrail.sql.RecordParts;
 import io.taffrail.sql.ResultSink.ResultColumn;
 import java.io.IOException;
 import java.util.OptionalLong;
@@ -26,10 +27,13 @@ sealed interface FromEngine {
 
     record Newest(int log) implements Question {}
 
+    /** See {@link io.taffrail.sql.TopicLog#valueType}. */
+    record AskType(int log) implements Question {}
+
     /**
      * @param scan a number that the engine chose; the first question begins the scan
      */
-    record Next(int log, int scan) implements Question {}
+    record Next(int log, int scan, RecordParts parts) implements Question {}
 
     /** The rest of a scan is not wanted. */
     record Close(int scan) implements Question {}
@@ -55,10 +59,16 @@ sealed interface FromEngine {
                 out.kind('l');
                 out.number(log);
             }
-            case Next(int log, int scan) -> {
+            case Next(int log, int scan, RecordParts parts) -> {
                 out.kind('r');
                 out.number(log);
                 out.number(scan);
+                out.flag(parts.hasKey());
+                out.flag(parts.hasValue());
+            }
+            case AskType(int log) -> {
+                out.kind('t');
+                out.number(log);
             }
             case Close(int scan) -> {
                 out.kind('c');
@@ -96,7 +106,8 @@ sealed interface FromEngine {
                 yield new Open(topic, hasTime ? OptionalLong.of(timeMs) : OptionalLong.empty());
             }
             case 'l' -> new Newest(in.number());
-            case 'r' -> new Next(in.number(), in.number());
+            case 'r' -> new Next(in.number(), in.number(), new RecordParts(in.flag(), in.flag()));
+            case 't' -> new AskType(in.number());
             case 'c' -> new Close(in.number());
             case 'a' ->
                     new Answered(

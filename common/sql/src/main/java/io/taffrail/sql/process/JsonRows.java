@@ -6,7 +6,10 @@ import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -22,6 +25,9 @@ final class JsonRows implements ResultSink {
     private static final long EXACT_MAX = (1L << 53) - 1;
 
     private static final int EXACT_DIGITS = 15;
+
+    private static final Pattern LONG_NUMBER =
+            Pattern.compile("[\\d.]{" + (EXACT_DIGITS + 1) + "}");
 
     private final ByteArrayOutputStream rows = new ByteArrayOutputStream();
     private List<ResultColumn> columns = List.of();
@@ -60,8 +66,20 @@ final class JsonRows implements ResultSink {
             case Long number when number > EXACT_MAX || number < -EXACT_MAX -> number.toString();
             case BigInteger number when number.bitLength() > 53 -> number.toString();
             case BigDecimal number when number.precision() > EXACT_DIGITS -> number.toPlainString();
+            case List<?> list -> list.stream().map(JsonRows::exactPart).toList();
+            case Map<?, ?> map -> {
+                Map<Object, @Nullable Object> parts = new LinkedHashMap<>();
+                map.forEach((name, part) -> parts.put(name, exactPart(part)));
+                yield parts;
+            }
             case null, default -> cell;
         };
+    }
+
+    private static @Nullable Object exactPart(@Nullable Object part) {
+        return part instanceof JsonText json && !LONG_NUMBER.matcher(json.text()).find()
+                ? part
+                : exact(part);
     }
 
     /**

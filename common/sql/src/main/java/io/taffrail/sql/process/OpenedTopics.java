@@ -1,11 +1,13 @@
 package io.taffrail.sql.process;
 
+import io.taffrail.sql.RecordParts;
 import io.taffrail.sql.RecordReader;
 import io.taffrail.sql.SqlFailure;
 import io.taffrail.sql.TopicLog;
 import io.taffrail.sql.TopicRecord;
 import io.taffrail.sql.Topics;
 import io.taffrail.sql.process.FromEngine.AskNames;
+import io.taffrail.sql.process.FromEngine.AskType;
 import io.taffrail.sql.process.FromEngine.Close;
 import io.taffrail.sql.process.FromEngine.Newest;
 import io.taffrail.sql.process.FromEngine.Next;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 
 /** Answers what the engine of another process asks about topics, for one statement. */
@@ -45,8 +48,12 @@ final class OpenedTopics implements AutoCloseable {
                 yield new ToEngine.Opened(log.records());
             }
             case Newest(int log) -> records(logs.get(log).newest());
-            case Next(int log, int scan) ->
-                    records(scans.computeIfAbsent(scan, _ -> logs.get(log).scan().get()).next());
+            case AskType(int log) ->
+                    new ToEngine.Type(Objects.requireNonNullElse(logs.get(log).valueType(), ""));
+            case Next(int log, int scan, RecordParts parts) ->
+                    records(
+                            scans.computeIfAbsent(scan, _ -> logs.get(log).scan(parts).get())
+                                    .next());
             case Close(int scan) -> {
                 RecordReader reader = scans.remove(scan);
                 if (reader != null) {

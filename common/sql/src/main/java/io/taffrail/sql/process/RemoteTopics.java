@@ -1,10 +1,12 @@
 package io.taffrail.sql.process;
 
+import io.taffrail.sql.RecordParts;
 import io.taffrail.sql.RecordReader;
 import io.taffrail.sql.TopicLog;
 import io.taffrail.sql.TopicRecord;
 import io.taffrail.sql.Topics;
 import io.taffrail.sql.process.FromEngine.AskNames;
+import io.taffrail.sql.process.FromEngine.AskType;
 import io.taffrail.sql.process.FromEngine.Close;
 import io.taffrail.sql.process.FromEngine.Newest;
 import io.taffrail.sql.process.FromEngine.Next;
@@ -94,41 +96,45 @@ final class RemoteTopics implements Topics {
         }
 
         @Override
+        public @Nullable String valueType() {
+            String description = ask(new AskType(number), ToEngine.Type.class).description();
+            return description.isEmpty() ? null : description;
+        }
+
+        @Override
         public long records() {
             return records;
         }
 
         /** The engine has one thread here, which reads all; another one finds nothing left. */
         @Override
-        public Supplier<RecordReader> scan() {
+        public Supplier<RecordReader> scan(RecordParts parts) {
             int scan = scans++;
             var isFirst = new AtomicBoolean(true);
-            return () -> new Scan(number, scan, isFirst.getAndSet(false));
+            return () -> new Scan(new Next(number, scan, parts), isFirst.getAndSet(false));
         }
     }
 
     private final class Scan implements RecordReader {
 
-        private final int log;
-        private final int scan;
+        private final Next next;
         private boolean isOpen;
 
-        Scan(int log, int scan, boolean isOpen) {
-            this.log = log;
-            this.scan = scan;
+        Scan(Next next, boolean isOpen) {
+            this.next = next;
             this.isOpen = isOpen;
         }
 
         @Override
         public List<TopicRecord> next() {
-            return isOpen ? ask(new Next(log, scan), Records.class).records() : List.of();
+            return isOpen ? ask(next, Records.class).records() : List.of();
         }
 
         @Override
         public void close() {
             if (isOpen) {
                 isOpen = false;
-                ask(new Close(scan), Done.class);
+                ask(new Close(next.scan()), Done.class);
             }
         }
     }

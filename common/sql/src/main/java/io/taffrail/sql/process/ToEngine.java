@@ -4,6 +4,8 @@ import io.taffrail.sql.TopicRecord;
 import io.taffrail.sql.TopicRecord.Header;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** What the process of the engine is told: a statement, and then the answers to its questions. */
 sealed interface ToEngine {
@@ -22,6 +24,9 @@ sealed interface ToEngine {
 
     /** The next records; none at the end. */
     record Records(List<TopicRecord> records) implements ToEngine {}
+
+    /** The description of a topic's newest schema; empty if it has none. */
+    record Type(String description) implements ToEngine {}
 
     record Done() implements ToEngine {}
 
@@ -44,7 +49,19 @@ sealed interface ToEngine {
             }
             case Records(List<TopicRecord> records) -> {
                 out.kind('R');
-                out.list(records, each -> write(out, each));
+                // Records share a few descriptions, which are far longer than they are.
+                List<String> types =
+                        records.stream()
+                                .map(TopicRecord::valueType)
+                                .filter(Objects::nonNull)
+                                .distinct()
+                                .toList();
+                out.list(types, out::text);
+                out.list(records, each -> write(out, each, types));
+            }
+            case Type(String description) -> {
+                out.kind('T');
+                out.text(description);
             }
             case Done() -> out.kind('D');
             case Refused() -> out.kind('X');
@@ -58,7 +75,11 @@ sealed interface ToEngine {
             case 'S' -> new Run(in.text());
             case 'N' -> new Names(in.list(in::text));
             case 'O' -> new Opened(in.longNumber());
-            case 'R' -> new Records(in.list(() -> record(in)));
+            case 'R' -> {
+                List<String> types = in.list(in::text);
+                yield new Records(in.list(() -> record(in, types)));
+            }
+            case 'T' -> new Type(in.text());
             case 'D' -> new Done();
             case 'X' -> new Refused();
             default ->
@@ -67,13 +88,15 @@ sealed interface ToEngine {
         };
     }
 
-    private static void write(WireWriter out, TopicRecord record) throws IOException {
+    private static void write(WireWriter out, TopicRecord record, List<String> types)
+            throws IOException {
         out.number(record.partition());
         out.number(record.offset());
         out.number(record.timestampMs());
         out.bytes(record.key());
         out.bytes(record.value());
-        out.flag(record.hasSchema());
+        String type = record.valueType();
+        out.number(type == null ? WireReader.NULL : types.indexOf(type));
         out.list(
                 record.headers(),
                 header -> {
@@ -82,14 +105,18 @@ sealed interface ToEngine {
                 });
     }
 
-    private static TopicRecord record(WireReader in) throws IOException {
+    private static TopicRecord record(WireReader in, List<String> types) throws IOException {
         return new TopicRecord(
                 in.number(),
                 in.longNumber(),
                 in.longNumber(),
                 in.bytesOrNull(),
                 in.bytesOrNull(),
-                in.flag(),
+                type(in.number(), types),
                 in.list(() -> new Header(in.text(), in.bytesOrNull())));
+    }
+
+    private static @Nullable String type(int index, List<String> types) {
+        return index == WireReader.NULL ? null : types.get(index);
     }
 }

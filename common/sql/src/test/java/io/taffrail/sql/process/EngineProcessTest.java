@@ -35,15 +35,18 @@ class EngineProcessTest {
 
     private final MemoryTopics topics =
             new MemoryTopics()
-                    .with(
+                    .withRecord(
                             "orders",
                             "ü",
                             "{\"id\":9007199254740993,\"total\":1.5,\"tags\":[1.10]}",
-                            true,
                             new Header("from", MemoryTopics.utf8("web")),
                             new Header("none", null))
-                    .with("orders", null, null, false)
-                    .with("orders", null, "{\"id\":\"x\"}", false)
+                    .withRecord("orders", null, null)
+                    .withRecord("orders", null, "{\"id\":\"x\"}")
+                    .withType(
+                            "days",
+                            "{\"type\":\"record\",\"fields\":[{\"name\":\"day\",\"type\":{\"type\":\"date\",\"per_second\":1}}]}")
+                    .with("days", "{\"day\":1}")
                     .with(
                             "letters",
                             () ->
@@ -66,6 +69,7 @@ class EngineProcessTest {
                     "SELECT repeat('x', 1000) FROM many",
                     // More than the memory at once.
                     "SELECT value FROM letters",
+                    "SELECT day FROM days",
                     "SHOW TABLES"
                 }) {
             var rows = new JsonRows();

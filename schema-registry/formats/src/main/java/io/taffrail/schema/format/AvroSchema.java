@@ -85,6 +85,10 @@ final class AvroSchema implements ParsedSchema {
         return schema;
     }
 
+    Schema schema() {
+        return schema;
+    }
+
     @Override
     public SchemaType type() {
         return SchemaType.AVRO;

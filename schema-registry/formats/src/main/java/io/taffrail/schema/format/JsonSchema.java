@@ -48,6 +48,10 @@ final class JsonSchema implements ParsedSchema {
         return new JsonFieldTypes(tree, tree, new JsonReferences(source.references()));
     }
 
+    SchemaSource source() {
+        return source;
+    }
+
     @Override
     public SchemaType type() {
         return SchemaType.JSON;

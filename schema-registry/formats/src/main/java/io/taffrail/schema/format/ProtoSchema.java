@@ -45,6 +45,10 @@ final class ProtoSchema implements ParsedSchema {
         return linked;
     }
 
+    FileDescriptor linked() {
+        return linked;
+    }
+
     @Override
     public SchemaType type() {
         return SchemaType.PROTOBUF;

@@ -73,8 +73,13 @@ class SqlDoorTest {
                         "[[\"ada\",15.5,\"9007199254740993\"],[\"bob\",7.0,\"9007199254740993\"]]");
         assertThat(sums.get("records").asInt()).isEqualTo(3);
         assertThat(sums.get("more").asBoolean()).isFalse();
-        assertThat(answer("SELECT pay FROM sales WHERE total > 10").get("rows").toString())
+        assertThat(answer("SELECT pay::JSON FROM sales WHERE total > 10").get("rows").toString())
                 .isEqualTo("[[\"{\\\"card\\\":\\\"visa\\\",\\\"cents\\\":1.10}\"]]");
+        assertThat(
+                        answer("SELECT pay, [9007199254740993] FROM sales WHERE total > 10")
+                                .get("rows")
+                                .toString())
+                .isEqualTo("[[{\"card\":\"visa\",\"cents\":1.1},[\"9007199254740993\"]]]");
     }
 
     @Test
@@ -83,10 +88,20 @@ class SqlDoorTest {
                 "priced-value",
                 "{\"type\":\"record\",\"name\":\"Price\",\"fields\":[{\"name\":\"cents\",\"type\":\"long\"}]}");
         gateway.cluster().addTopic("priced", 1);
+        assertThat(answer("SELECT sum(cents) FROM priced").get("rows").toString())
+                .isEqualTo("[[null]]");
         post("priced", "{\"cents\":250}");
 
         assertThat(answer("SELECT cents + 1 FROM priced").get("rows").toString())
                 .isEqualTo("[[251]]");
+    }
+
+    @Test
+    void aFailureAfterTheFirstRowsFailsTheStatement() throws Exception {
+        var failed =
+                send("{\"sql\":\"SELECT if(range = 9000, 'none', '1')::INT FROM range(9500)\"}");
+
+        assertThat(failed.body()).contains("Conversion Error").doesNotContain("\"rows\"");
     }
 
     @Test

@@ -7,6 +7,9 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
+import io.taffrail.gateway.schema.TopicSubjects;
 import io.taffrail.gateway.search.SearchPlan;
 import io.taffrail.gateway.search.Searches;
 import io.taffrail.gateway.stream.RecordFilter;
@@ -16,6 +19,8 @@ import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.schema.format.TypeDescription;
+import io.taffrail.sql.RecordParts;
 import io.taffrail.sql.RecordReader;
 import io.taffrail.sql.TopicLog;
 import io.taffrail.sql.TopicRecord;
@@ -24,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -115,7 +121,7 @@ final class ReadableTopics implements Topics {
                     "%s: read the newest %,d of %,d records; increase max_records to read more"
                             .formatted(topic, read.records(), wanted.records()));
         }
-        return new OpenedLog(all, read, right);
+        return new OpenedLog(topic, all, read, right);
     }
 
     private LogSpan span(String topic) {
@@ -176,7 +182,7 @@ final class ReadableTopics implements Topics {
     private List<TopicRecord> sample(LogSpan span, ReadRight right) {
         List<TopicRecord> found = new ArrayList<>();
         long bytes = 0;
-        try (ScannedRecords reader = reader(span, right, new LongAdder())) {
+        try (ScannedRecords reader = reader(span, right, RecordParts.VALUE, new LongAdder())) {
             List<TopicRecord> portion = reader.next();
             while (!portion.isEmpty()) {
                 found.addAll(portion);
@@ -188,7 +194,8 @@ final class ReadableTopics implements Topics {
         return found;
     }
 
-    private ScannedRecords reader(LogSpan span, ReadRight right, LongAdder count) {
+    private ScannedRecords reader(
+            LogSpan span, ReadRight right, RecordParts parts, LongAdder count) {
         var plan =
                 new SearchPlan(
                         span.starts(),
@@ -197,7 +204,7 @@ final class ReadableTopics implements Topics {
                         Long.MAX_VALUE,
                         Long.MAX_VALUE);
         return new ScannedRecords(
-                logs.searches().begin(plan), right, logs.searches().schemas(), count);
+                logs.searches().begin(plan), right, logs.searches().schemas(), parts, count);
     }
 
     private static void refuse(@Nullable Rejected why) {
@@ -220,6 +227,7 @@ final class ReadableTopics implements Topics {
     /** A topic that the statement names. */
     private final class OpenedLog implements TopicLog {
 
+        private final String topic;
         private final LogSpan all;
         private final LogSpan span;
         private final ReadRight right;
@@ -227,7 +235,8 @@ final class ReadableTopics implements Topics {
         /**
          * @param span what the statement reads of all
          */
-        OpenedLog(LogSpan all, LogSpan span, ReadRight right) {
+        OpenedLog(String topic, LogSpan all, LogSpan span, ReadRight right) {
+            this.topic = topic;
             this.all = all;
             this.span = span;
             this.right = right;
@@ -239,15 +248,31 @@ final class ReadableTopics implements Topics {
         }
 
         @Override
+        public @Nullable String valueType() {
+            KnownSchemas schemas = logs.searches().schemas();
+            schemas.catchUp();
+            return switch (schemas.latest(TopicSubjects.of(topic).value())) {
+                case Answer.Given<Optional<KnownSchema>>(Optional<KnownSchema> latest) ->
+                        latest.map(known -> TypeDescription.of(known.schema())).orElse(null);
+                case Answer.Refused<Optional<KnownSchema>> _ -> {
+                    notes.add(
+                            topic
+                                    + ": The columns are inferred from its records, because the schemas are not loaded yet.");
+                    yield null;
+                }
+            };
+        }
+
+        @Override
         public long records() {
             return span.records();
         }
 
         /** The engine has one thread here, which reads all; another one would find nothing left. */
         @Override
-        public Supplier<RecordReader> scan() {
+        public Supplier<RecordReader> scan(RecordParts parts) {
             var left = new AtomicReference<>(span);
-            return () -> reader(left.getAndSet(LogSpan.EMPTY), right, recordsRead);
+            return () -> reader(left.getAndSet(LogSpan.EMPTY), right, parts, recordsRead);
         }
     }
 }

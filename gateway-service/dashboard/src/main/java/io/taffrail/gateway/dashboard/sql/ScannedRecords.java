@@ -9,12 +9,16 @@ import io.taffrail.gateway.search.Search;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
+import io.taffrail.schema.format.ParsedSchema;
+import io.taffrail.schema.format.TypeDescription;
+import io.taffrail.sql.RecordParts;
 import io.taffrail.sql.RecordReader;
 import io.taffrail.sql.TopicRecord;
 import io.taffrail.sql.TopicRecord.Header;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
@@ -31,6 +35,8 @@ final class ScannedRecords implements RecordReader, Findings {
     private final Search search;
     private final ReadRight right;
     private final KnownSchemas schemas;
+    private final RecordParts parts;
+    private final Map<ParsedSchema, String> types = new IdentityHashMap<>();
     private DataDecoder keys = DataDecoder.ofKeys(KnownSchemas.NONE, "");
     private DataDecoder values = DataDecoder.ofValues(KnownSchemas.NONE, "");
     private final LongAdder count;
@@ -41,10 +47,16 @@ final class ScannedRecords implements RecordReader, Findings {
     /**
      * @param count of the records that were read
      */
-    ScannedRecords(Search search, ReadRight right, KnownSchemas schemas, LongAdder count) {
+    ScannedRecords(
+            Search search,
+            ReadRight right,
+            KnownSchemas schemas,
+            RecordParts parts,
+            LongAdder count) {
         this.search = search;
         this.right = right;
         this.schemas = schemas;
+        this.parts = parts;
         this.count = count;
     }
 
@@ -95,9 +107,9 @@ final class ScannedRecords implements RecordReader, Findings {
                     "the record at offset %d has %d headers, and a query reads at most %d: exclude its offset"
                             .formatted(record.offset(), record.headerCount(), HEADERS_MAX));
         }
-        ByteBuffer value = record.value();
+        ByteBuffer value = parts.hasValue() ? record.value() : null;
         ByteBuffer shown = values.text(value, record);
-        byte[] key = bytes(keys.text(record.key(), record));
+        byte[] key = parts.hasKey() ? bytes(keys.text(record.key(), record)) : null;
         byte[] text = bytes(shown);
         List<Header> headers = record.headerCount() == 0 ? List.of() : new ArrayList<>();
         record.forEachHeader((name, content) -> headers.add(header(name, content)));
@@ -108,7 +120,10 @@ final class ScannedRecords implements RecordReader, Findings {
                         record.timestamp(),
                         key,
                         text,
-                        shown != value,
+                        shown == value
+                                ? null
+                                : types.computeIfAbsent(
+                                        values.schema().schema(), TypeDescription::of),
                         headers);
         portion.add(read);
         portionBytes += read.bytes();

@@ -1,0 +1,54 @@
+package io.taffrail.cli.sql;
+
+import io.taffrail.cli.schema.ShownRecords;
+import io.taffrail.schema.format.ParsedSchema;
+import io.taffrail.schema.format.TypeDescription;
+import io.taffrail.sql.RecordParts;
+import io.taffrail.sql.TopicRecord;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/** Decodes the parts of records that a scan uses. For one thread. */
+final class RecordDecoder {
+
+    private final ShownRecords shown;
+    private final RecordParts parts;
+    private final Map<ParsedSchema, String> types = new IdentityHashMap<>();
+
+    RecordDecoder(ShownRecords shown, RecordParts parts) {
+        this.shown = shown;
+        this.parts = parts;
+    }
+
+    TopicRecord decode(ConsumerRecord<byte[], byte[]> record) {
+        byte[] value = parts.hasValue() ? shown.show(record, false) : null;
+        return new TopicRecord(
+                record.partition(),
+                record.offset(),
+                record.timestamp(),
+                parts.hasKey() ? shown.show(record, true) : null,
+                value,
+                value == null || value == record.value() ? null : valueType(record),
+                headers(record));
+    }
+
+    private @Nullable String valueType(ConsumerRecord<byte[], byte[]> record) {
+        return shown.schema(record, false)
+                .map(schema -> types.computeIfAbsent(schema, TypeDescription::of))
+                .orElse(null);
+    }
+
+    private static List<TopicRecord.Header> headers(ConsumerRecord<?, ?> record) {
+        List<TopicRecord.Header> headers = List.of();
+        for (Header header : record.headers()) {
+            headers = headers.isEmpty() ? new ArrayList<>() : headers;
+            headers.add(new TopicRecord.Header(header.key(), header.value()));
+        }
+        return headers;
+    }
+}

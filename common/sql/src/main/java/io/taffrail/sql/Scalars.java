@@ -1,0 +1,109 @@
+package io.taffrail.sql;
+
+import io.taffrail.sql.ValueType.Kind;
+import io.taffrail.sql.ValueType.Scalar;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Converts single JSON values to text that DuckDB casts to a column's type without loss. */
+final class Scalars {
+
+    /** JSON's syntax, so that 007 is not a number. The limits keep conversions cheap. */
+    private static final Pattern NUMBER =
+            Pattern.compile("-?(0|[1-9]\\d{0,999})(\\.\\d{1,1000})?([eE][+-]?\\d{1,3})?");
+
+    static final Set<String> NON_FINITE = Set.of("NaN", "Infinity", "-Infinity");
+
+    /** A double holds every number of so many digits. */
+    private static final int DOUBLE_DIGITS = 15;
+
+    private static final int LONG_DIGITS = 18;
+    private static final int HUGE_BITS = 127;
+
+    private Scalars() {}
+
+    /** Whether a JSON number has neither a fraction nor an exponent. */
+    static boolean isInteger(String number) {
+        return number.indexOf('.') < 0 && number.indexOf('e') < 0 && number.indexOf('E') < 0;
+    }
+
+    /** The narrowest type of a JSON number. */
+    static Scalar typeOf(String number) {
+        if (!isInteger(number)) {
+            return Scalar.of(Kind.DOUBLE);
+        }
+        int bits = number.length() <= LONG_DIGITS ? 0 : new BigInteger(number).bitLength();
+        // As text, a longer integer keeps its digits.
+        return bits < Long.SIZE
+                ? ValueType.LONG
+                : bits <= HUGE_BITS ? Scalar.of(Kind.HUGE) : ValueType.TEXT;
+    }
+
+    /** Whether a double changes a number that was written as an integer or a decimal. */
+    static boolean isRounded(String number, ValueType written) {
+        boolean isExact =
+                isInteger(number) || written instanceof Scalar scalar && scalar.precision() > 0;
+        if (number.length() <= DOUBLE_DIGITS || !isExact || !NUMBER.matcher(number).matches()) {
+            return false;
+        }
+        double rounded = Double.parseDouble(number);
+        return Double.isInfinite(rounded)
+                || new BigDecimal(number).compareTo(BigDecimal.valueOf(rounded)) != 0;
+    }
+
+    /** Null if the column's type does not hold the value. */
+    static @Nullable String text(Object value, ValueType written, Scalar column) {
+        long perSecond = written instanceof Scalar scalar ? scalar.perSecond() : 0;
+        return switch (column.kind()) {
+            case ANY, JSON -> JsonMapper.shared().writeValueAsString(value);
+            case BOOLEAN -> value instanceof Boolean ? value.toString() : null;
+            case TEXT -> {
+                String time = perSecond > 0 ? Times.text(value, written, (Scalar) written) : null;
+                yield time != null
+                        ? time
+                        : value instanceof String text
+                                ? text
+                                : JsonMapper.shared().writeValueAsString(value);
+            }
+            case LONG, UNSIGNED_LONG, HUGE, DECIMAL, DOUBLE -> number(value, column);
+            case DATE, TIME, TIMESTAMP, LOCAL_TIMESTAMP, TIMESTAMP_NANOS, DURATION ->
+                    Times.text(value, written, column);
+        };
+    }
+
+    /** Protobuf writes 64-bit integers as strings, and all formats do so with NaN. */
+    private static @Nullable String number(Object value, Scalar column) {
+        if (!(value instanceof JsonText) && !(value instanceof String)) {
+            return null;
+        }
+        String text = value.toString();
+        if (column.kind() == Kind.DOUBLE) {
+            boolean isNumber =
+                    value instanceof JsonText
+                            || NON_FINITE.contains(text)
+                            || NUMBER.matcher(text).matches();
+            return isNumber ? Double.toString(Double.parseDouble(text)) : null;
+        }
+        if (!NUMBER.matcher(text).matches()) {
+            return null;
+        }
+        BigDecimal number = new BigDecimal(text).stripTrailingZeros();
+        if (number.scale() > column.scale()) {
+            return null;
+        }
+        number = number.setScale(column.scale());
+        int bits = number.unscaledValue().bitLength();
+        boolean isInRange =
+                switch (column.kind()) {
+                    case LONG -> bits < Long.SIZE;
+                    case UNSIGNED_LONG -> number.signum() >= 0 && bits <= Long.SIZE;
+                    case HUGE -> bits <= HUGE_BITS;
+                    default -> number.precision() <= column.precision();
+                };
+        return isInRange ? number.toPlainString() : null;
+    }
+}

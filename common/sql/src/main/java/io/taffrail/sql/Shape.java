@@ -1,0 +1,241 @@
+package io.taffrail.sql;
+
+import io.taffrail.sql.ValueType.Kind;
+import io.taffrail.sql.ValueType.ListOf;
+import io.taffrail.sql.ValueType.MapOf;
+import io.taffrail.sql.ValueType.Scalar;
+import io.taffrail.sql.ValueType.Struct;
+import io.taffrail.sql.ValueType.Union;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the newest schema and a sample of records show of one field. The schema comes first; the
+ * sample adds what it leaves open. {@link TypeChoice} derives the field's type from it.
+ *
+ * <p>DuckDB's own inference is not available here: {@code read_json} reads only files, and {@code
+ * json_group_structure} detects neither times nor maps.
+ */
+final class Shape {
+
+    /** Deeper values stay JSON. */
+    private static final int DEPTH_MAX = 16;
+
+    /** An object with more fields has names that are data. */
+    private static final int FIELDS_MAX = 1_000;
+
+    private final int depth;
+
+    /** Whether the newest schema decides what kind of value this is. */
+    boolean isDeclared;
+
+    /** Whether only older schemas have the field. */
+    boolean isRetired;
+
+    @Nullable Scalar scalar;
+    boolean hasMixedScalars;
+
+    /** The type that the numbers and strings have by their look alone. */
+    @Nullable Scalar apparent;
+
+    boolean hasLongInteger;
+    boolean hasSchemaText;
+
+    @Nullable Map<String, Shape> fields;
+    long objects;
+    long fieldValues;
+
+    @Nullable Shape items;
+    @Nullable Shape mapValues;
+    Scalar mapKeys = ValueType.TEXT;
+
+    /** The shape of a whole value, whose fields are the columns. */
+    Shape() {
+        this(0);
+    }
+
+    private Shape(int depth) {
+        this.depth = depth;
+    }
+
+    void declare(ValueType type) {
+        if (depth > DEPTH_MAX || type.equals(ValueType.ANY)) {
+            return;
+        }
+        isDeclared = true;
+        switch (type) {
+            case Scalar declared -> {
+                widen(declared);
+                hasSchemaText |= declared.kind() == Kind.TEXT;
+            }
+            case Struct struct -> {
+                Map<String, Shape> all = fields();
+                struct.fields()
+                        .forEach((name, field) ->
+                                all.computeIfAbsent(name, _ -> child()).declare(field.type()));
+            }
+            case ListOf list -> items().declare(list.items());
+            case MapOf map -> {
+                mapKeys = map.keys();
+                mapValues().declare(map.values());
+            }
+            case Union union -> {
+                if (union.branches().values().stream().filter(Struct.class::isInstance).count()
+                        > 1) {
+                    fields().computeIfAbsent(TypedValue.BRANCH_FIELD, _ -> child())
+                            .declare(ValueType.TEXT);
+                }
+                union.branches().values().forEach(this::declare);
+            }
+        }
+    }
+
+    void add(TypedValue stored) {
+        if (depth > DEPTH_MAX) {
+            return;
+        }
+        TypedValue typed = stored.branch();
+        switch (typed.value()) {
+            case null -> {
+                if (!isDeclared && typed.written() instanceof Scalar type && isKnown(type)) {
+                    widen(type);
+                }
+            }
+            case Map<?, ?> object -> addObject(object, typed);
+            case List<?> list -> {
+                if (!isDeclared || items != null) {
+                    Shape all = items();
+                    list.forEach(item -> all.add(typed.element(item)));
+                }
+            }
+            case Object value -> addScalar(value, typed.written());
+        }
+    }
+
+    private void addObject(Map<?, ?> object, TypedValue typed) {
+        boolean isMap =
+                depth > 0
+                        && fields == null
+                        && (mapValues != null || !isDeclared && typed.written() instanceof MapOf);
+        if (isMap) {
+            Shape all = mapValues();
+            object.values().forEach(value -> all.add(typed.element(value)));
+        } else if (depth == 0 || !isDeclared || fields != null) {
+            objects++;
+            fieldValues += object.size();
+            Map<String, Shape> all = fields();
+            object.forEach((name, value) -> addField(all, (String) name, value, typed));
+        }
+    }
+
+    private void addField(
+            Map<String, Shape> all, String name, @Nullable Object value, TypedValue object) {
+        Shape field = all.get(name);
+        if (field == null) {
+            if (all.size() >= FIELDS_MAX) {
+                return;
+            }
+            field = child();
+            field.isRetired = true;
+            all.put(name, field);
+        }
+        field.isRetired &= object.isRetired(name);
+        field.add(
+                new TypedValue(
+                        value,
+                        TypedValue.fieldType(object.written(), name),
+                        TypedValue.fieldType(object.newest(), name)));
+    }
+
+    private void addScalar(Object value, ValueType written) {
+        Scalar type =
+                switch (value) {
+                    case JsonText number -> Scalars.typeOf(number.text());
+                    case String _ -> ValueType.TEXT;
+                    default -> Scalar.of(Kind.BOOLEAN);
+                };
+        hasLongInteger |=
+                value instanceof JsonText number && Scalars.isRounded(number.text(), ValueType.ANY);
+        addApparent(value instanceof String text ? Times.typeOf(text) : type);
+        if (written instanceof Scalar own && isKnown(own)) {
+            hasSchemaText |= own.kind() == Kind.TEXT;
+            type = own;
+        }
+        if (!isDeclared) {
+            widen(type);
+        }
+    }
+
+    private static boolean isKnown(Scalar type) {
+        return type.kind() != Kind.ANY;
+    }
+
+    private void widen(Scalar type) {
+        Scalar wider = scalar == null ? type.withAllValues() : scalar.widen(type);
+        hasMixedScalars |= wider == null;
+        scalar = wider == null ? ValueType.TEXT : wider;
+    }
+
+    private void addApparent(Scalar type) {
+        Scalar wider = apparent == null ? type : apparent.widen(type);
+        apparent = wider == null ? ValueType.TEXT : wider;
+    }
+
+    /** The shape of the values of all fields together, for an object that is used as a map. */
+    Shape mergedFields() {
+        Shape merged = child();
+        fields().values().forEach(merged::absorb);
+        return merged;
+    }
+
+    private void absorb(Shape other) {
+        if (other.scalar != null) {
+            widen(other.scalar);
+        }
+        if (other.apparent != null) {
+            addApparent(other.apparent);
+        }
+        hasMixedScalars |= other.hasMixedScalars;
+        hasSchemaText |= other.hasSchemaText;
+        objects += other.objects;
+        fieldValues += other.fieldValues;
+        if (other.fields != null) {
+            Map<String, Shape> all = fields();
+            other.fields.forEach(
+                    (name, field) -> all.computeIfAbsent(name, _ -> child()).absorb(field));
+        }
+        if (other.items != null) {
+            items().absorb(other.items);
+        }
+        if (other.mapValues != null) {
+            mapValues().absorb(other.mapValues);
+        }
+    }
+
+    private Shape child() {
+        return new Shape(depth + 1);
+    }
+
+    private Map<String, Shape> fields() {
+        if (fields == null) {
+            fields = new LinkedHashMap<>();
+        }
+        return fields;
+    }
+
+    private Shape items() {
+        if (items == null) {
+            items = child();
+        }
+        return items;
+    }
+
+    private Shape mapValues() {
+        if (mapValues == null) {
+            mapValues = child();
+        }
+        return mapValues;
+    }
+}

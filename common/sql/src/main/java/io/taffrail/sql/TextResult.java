@@ -1,0 +1,108 @@
+package io.taffrail.sql;
+
+import io.taffrail.sql.ResultSink.ResultColumn;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.duckdb.DuckDBChunkedResult;
+import org.duckdb.DuckDBDataChunkReader;
+import org.duckdb.DuckDBReadableVector;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a result as text that the engine has formatted. The driver's {@code ResultSet} cannot be
+ * used: it ends silently when a streamed query fails, and its objects depend on the JVM's time
+ * zone, reject the time 24:00 and drop fields of unnamed structs.
+ */
+final class TextResult {
+
+    /** The line that an error message quotes, and the blanks before its caret. */
+    private static final Pattern QUOTED_LINE =
+            Pattern.compile("^LINE (\\d+)(: .*\\n)( *)\\^", Pattern.MULTILINE);
+
+    private final List<ResultColumn> columns;
+    private final List<CellType> types;
+
+    TextResult(List<ResultColumn> columns) {
+        this.columns = columns;
+        this.types = columns.stream().map(column -> CellType.parse(column.type())).toList();
+    }
+
+    List<ResultColumn> columns() {
+        return columns;
+    }
+
+    /** EXPLAIN, which cannot be a subquery, returns only text. */
+    private boolean isWrapped() {
+        return !columns.stream().allMatch(column -> column.type().equals("VARCHAR"));
+    }
+
+    /** The query that returns the statement's rows as text. */
+    String query(String statement, StatementParser parser) throws SQLException {
+        if (!isWrapped()) {
+            return statement;
+        }
+        String cells =
+                IntStream.range(0, types.size())
+                        .mapToObj(i -> types.get(i).expression("#" + (i + 1)))
+                        .collect(Collectors.joining(", "));
+        return "FROM (\n" + parser.withoutEnd(statement) + "\n) SELECT " + cells;
+    }
+
+    /** The message of a failure of {@link #query}, with the line numbers of the statement. */
+    String reason(SQLException failure) {
+        String message = String.valueOf(failure.getMessage()).replaceFirst("^Query failed: ", "");
+        if (!isWrapped()) {
+            return message;
+        }
+        return QUOTED_LINE
+                .matcher(message)
+                .replaceFirst(found -> {
+                    String line = Long.toString(Long.parseLong(found.group(1)) - 1);
+                    int blanks = found.group(3).length() - found.group(1).length() + line.length();
+                    return "LINE " + line + "$2" + " ".repeat(Math.max(0, blanks)) + "^";
+                });
+    }
+
+    /**
+     * @param rows returns false when it wants no more
+     * @return whether all rows were read
+     */
+    boolean read(DuckDBChunkedResult chunks, Predicate<List<@Nullable Object>> rows)
+            throws SQLException {
+        while (chunks.nextChunk()) {
+            DuckDBDataChunkReader chunk = chunks.chunk();
+            for (long row = 0; row < chunk.rowCount(); row++) {
+                List<@Nullable Object> cells = new ArrayList<>(types.size());
+                for (int i = 0; i < types.size(); i++) {
+                    DuckDBReadableVector vector = chunk.vector(i);
+                    cells.add(vector.isNull(row) ? null : types.get(i).cell(vector.getString(row)));
+                }
+                if (!rows.test(cells)) {
+                    return false;
+                }
+            }
+        }
+        requireSuccess(chunks);
+        return true;
+    }
+
+    /** A failed fetch looks like the end, and the driver's check for it is not public. */
+    private static void requireSuccess(DuckDBChunkedResult chunks) throws SQLException {
+        try {
+            Method check = DuckDBChunkedResult.class.getDeclaredMethod("checkError");
+            check.setAccessible(true);
+            check.invoke(chunks);
+        } catch (InvocationTargetException e) {
+            throw e.getCause() instanceof SQLException failure ? failure : new SQLException(e);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("This DuckDB driver cannot report a failed fetch.", e);
+        }
+    }
+}

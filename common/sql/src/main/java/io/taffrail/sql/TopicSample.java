@@ -1,0 +1,72 @@
+package io.taffrail.sql;
+
+import io.taffrail.sql.ValueType.Struct;
+import io.taffrail.sql.ValueType.Union;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+
+/**
+ * What the newest schema and the newest records show of a topic's values.
+ *
+ * @param newest the type in the newest schema
+ * @param isJson whether all values are JSON objects or arrays
+ */
+record TopicSample(ValueType newest, Map<String, Shape> fields, boolean isJson) {
+
+    /** For a statement that reads no column. */
+    static final TopicSample NONE = new TopicSample(ValueType.ANY, Map.of(), false);
+
+    static TopicSample of(TopicLog log, TypeDescriptions types) {
+        ValueType newest = types.parse(log.valueType());
+        List<TopicRecord> records = log.newest();
+        var shape = new Shape();
+        shape.declare(
+                newest instanceof Union file && file.isMessages()
+                        ? usedMessages(file, records, types)
+                        : newest);
+        boolean isJson = shape.fields != null || shape.items != null || shape.mapValues != null;
+        boolean isText = false;
+        for (TopicRecord record : records) {
+            if (record.value() != null) {
+                Object value = parse(record);
+                boolean isContainer = value instanceof Map || value instanceof List;
+                isJson |= isContainer;
+                isText |= !isContainer;
+                if (value instanceof Map) {
+                    shape.add(new TypedValue(value, types.parse(record.valueType()), newest));
+                }
+            }
+        }
+        return new TopicSample(
+                newest, shape.fields == null ? Map.of() : shape.fields, isJson && !isText);
+    }
+
+    /** The messages of a Protobuf file that the records have, or else its first. */
+    private static Union usedMessages(
+            Union file, List<TopicRecord> records, TypeDescriptions types) {
+        Map<String, ValueType> used = new LinkedHashMap<>();
+        for (TopicRecord record : records) {
+            var value = new TypedValue(parse(record), types.parse(record.valueType()), file);
+            if (value.branch().newest() instanceof Struct message) {
+                used.put(message.name(), message);
+            }
+        }
+        if (used.isEmpty()) {
+            Map.Entry<String, ValueType> first = file.branches().entrySet().iterator().next();
+            used.put(first.getKey(), first.getValue());
+        }
+        return new Union(used, true);
+    }
+
+    private static @Nullable Object parse(TopicRecord record) {
+        byte[] value = record.value();
+        try {
+            return value == null ? null : JsonTree.parse(value);
+        } catch (JacksonException e) {
+            return null;
+        }
+    }
+}

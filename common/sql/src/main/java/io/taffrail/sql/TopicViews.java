@@ -1,0 +1,191 @@
+package io.taffrail.sql;
+
+import io.taffrail.sql.ResultSink.ResultColumn;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+
+/** Creates a view for each topic that one statement names, when the engine reports it missing. */
+final class TopicViews {
+
+    /** How the engine names what it lacks; a name like that of a file is one to it. */
+    private static final Pattern MISSING =
+            Pattern.compile(
+                    "Table with name \"?(.+?)\"? does not exist"
+                            + "|Cannot (?:access|open) file \"(.+?)\"");
+
+    private static final String TYPE_ERROR = "Binder Error";
+
+    private final Topics topics;
+    private final RecordsFunction records;
+    private final StatementParser parser;
+    private final Connection engine;
+    private final JsonNode tree;
+    private final FieldUse row;
+    private final TypeDescriptions types = new TypeDescriptions();
+    private final Map<String, Opened> views = new LinkedHashMap<>();
+    private final Set<FieldUse> retypable = new LinkedHashSet<>();
+    private Set<FieldUse> retyped = Set.of();
+
+    private record Opened(String topic, TopicLog log, TopicSample sample) {}
+
+    TopicViews(Topics topics, RecordsFunction records, StatementParser parser, JsonNode tree) {
+        this.topics = topics;
+        this.records = records;
+        this.parser = parser;
+        this.engine = parser.engine();
+        this.tree = tree;
+        this.row = FieldUse.of(tree);
+    }
+
+    /**
+     * Creates the views, and returns the columns of the statement's result. If the statement does
+     * not bind, it may treat a time as the stored number or text, or a string as a time. Those
+     * alternatives are tried for each field alone, and then for all.
+     */
+    List<ResultColumn> bind(String statement) throws SQLException {
+        if (StatementParser.listsTables(tree)) {
+            showTopics();
+        }
+        try {
+            return describe(statement);
+        } catch (SQLException e) {
+            Set<Set<FieldUse>> attempts = new LinkedHashSet<>();
+            if (String.valueOf(e.getMessage()).startsWith(TYPE_ERROR) && !retypable.isEmpty()) {
+                retypable.forEach(field -> attempts.add(Set.of(field)));
+                attempts.add(Set.copyOf(retypable));
+            }
+            for (Set<FieldUse> attempt : attempts) {
+                try {
+                    retyped = attempt;
+                    for (Map.Entry<String, Opened> view : views.entrySet()) {
+                        createView(view.getKey(), view.getValue());
+                    }
+                    return describe(statement);
+                } catch (SQLException other) {
+                    e.addSuppressed(other);
+                }
+            }
+            throw e;
+        }
+    }
+
+    /** Each table that the engine lacks is a topic, or a mistake. */
+    private List<ResultColumn> describe(String statement) throws SQLException {
+        while (true) {
+            try (PreparedStatement prepared = engine.prepareStatement(statement)) {
+                ResultSetMetaData result = prepared.getMetaData();
+                List<ResultColumn> columns = new ArrayList<>();
+                for (int i = 1; i <= result.getColumnCount(); i++) {
+                    columns.add(
+                            new ResultColumn(result.getColumnName(i), result.getColumnTypeName(i)));
+                }
+                return columns;
+            } catch (SQLException e) {
+                Matcher missing = MISSING.matcher(String.valueOf(e.getMessage()));
+                String table =
+                        !missing.find()
+                                ? null
+                                : missing.group(1) == null ? missing.group(2) : missing.group(1);
+                if (table == null || views.containsKey(table)) {
+                    throw e;
+                }
+                requireOneSpelling(table, tree);
+                addTopic(table);
+            }
+        }
+    }
+
+    /** Topics may differ in upper and lower case only, and tables cannot. */
+    private static void requireOneSpelling(String table, JsonNode tree) {
+        for (String other : tree.findValuesAsString("table_name")) {
+            if (other.equalsIgnoreCase(table) && !other.equals(table)) {
+                throw new SqlFailure(
+                        ("%s and %s are the same table name in SQL: spell the name consistently, or query one topic"
+                                        + " at a time")
+                                .formatted(table, other));
+            }
+        }
+    }
+
+    private void addTopic(String name) throws SQLException {
+        Optional<String> topic = Names.find(name, topics.names());
+        if (topic.isEmpty()) {
+            topics.onUnknown(name);
+            throw new SqlFailure(
+                    "there is no topic " + name + similar(name) + "; SHOW TABLES lists the topics");
+        }
+        TopicLog log = topics.open(topic.get(), new TimeBound(parser, tree).of(name));
+        TopicSample sample =
+                StatementParser.readsNoColumn(tree) ? TopicSample.NONE : TopicSample.of(log, types);
+        var opened = new Opened(topic.get(), log, sample);
+        views.put(name, opened);
+        createView(name, opened);
+    }
+
+    private void createView(String name, Opened opened) throws SQLException {
+        TableColumns columns = TableColumns.of(opened.sample(), row, retyped);
+        retypable.addAll(columns.retypable());
+        var table =
+                new TopicTable(
+                        opened.topic(),
+                        opened.log(),
+                        opened.sample().newest(),
+                        types,
+                        columns,
+                        new Warnings());
+        execute(
+                "CREATE OR REPLACE VIEW %s AS SELECT %s FROM %s"
+                        .formatted(Names.quoted(name), columns.expressions(), records.call(table)));
+    }
+
+    private void execute(String statement) throws SQLException {
+        try (Statement executed = engine.createStatement()) {
+            executed.execute(statement);
+        }
+    }
+
+    /** The engine then lists them as it would list tables. */
+    private void showTopics() throws SQLException {
+        for (String topic : topics.names()) {
+            if (!topic.startsWith("__")) {
+                execute("CREATE VIEW IF NOT EXISTS " + Names.quoted(topic) + " AS SELECT 1");
+            }
+        }
+    }
+
+    private String similar(String name) throws SQLException {
+        List<String> names = new ArrayList<>();
+        try (PreparedStatement ranked =
+                engine.prepareStatement(
+                        "SELECT jaro_winkler_similarity(lower(?::VARCHAR), lower(?::VARCHAR)) > 0.8")) {
+            for (String topic : topics.names()) {
+                ranked.setString(1, name);
+                ranked.setString(2, topic);
+                try (ResultSet answer = ranked.executeQuery()) {
+                    if (answer.next() && answer.getBoolean(1)) {
+                        names.add(topic);
+                    }
+                }
+            }
+        }
+        names.sort(null);
+        return names.isEmpty()
+                ? ""
+                : ": did you mean "
+                        + String.join(" or ", names.subList(0, Math.min(3, names.size())));
+    }
+}

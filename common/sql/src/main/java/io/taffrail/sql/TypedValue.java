@@ -1,0 +1,156 @@
+package io.taffrail.sql;
+
+import io.taffrail.sql.ValueType.Field;
+import io.taffrail.sql.ValueType.ListOf;
+import io.taffrail.sql.ValueType.MapOf;
+import io.taffrail.sql.ValueType.Scalar;
+import io.taffrail.sql.ValueType.Struct;
+import io.taffrail.sql.ValueType.Union;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value with the two schemas that interpret it. It resolves the parts of the value: union
+ * branches, renamed fields and defaults.
+ *
+ * @param value a {@link JsonTree}
+ * @param written its type in the schema that the record was written with
+ * @param newest its type in the topic's newest schema
+ */
+record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
+
+    /** The field that names the branch of a union of records. */
+    static final String BRANCH_FIELD = "_type";
+
+    /** The same value as one of its union's branches, without the name that JSON may give it. */
+    TypedValue branch() {
+        if (!(written instanceof Union) && !(newest instanceof Union)) {
+            return this;
+        }
+        // A record without a schema may have been written in the form of the newest one.
+        ValueType type = written.equals(ValueType.ANY) ? newest : written;
+        if (!(type instanceof Union union)) {
+            return new TypedValue(value, type, newestBranch(type));
+        }
+        ValueType named = Branches.named(union, value);
+        if (named != null && value instanceof Map<?, ?> object) {
+            return new TypedValue(object.values().iterator().next(), named, newestBranch(named));
+        }
+        ValueType best = Branches.best(union, value);
+        return new TypedValue(value, written instanceof Union ? best : written, newestBranch(best));
+    }
+
+    private ValueType newestBranch(ValueType like) {
+        if (!(newest instanceof Union union)) {
+            return newest;
+        }
+        if (union.branches().size() == 1) {
+            return union.branches().values().iterator().next();
+        }
+        if (like instanceof Struct struct) {
+            return union.branches().getOrDefault(struct.name(), ValueType.ANY);
+        }
+        if (union.isMessages()) {
+            return union.branches().values().iterator().next();
+        }
+        return union.branches().values().stream()
+                .filter(branch -> !(branch instanceof Scalar))
+                .filter(branch -> branch.getClass() == like.getClass())
+                .findFirst()
+                .orElse(ValueType.ANY);
+    }
+
+    /** An element of this list, or a value of this map. */
+    TypedValue element(@Nullable Object element) {
+        return new TypedValue(element, elementType(written), elementType(newest));
+    }
+
+    private static ValueType elementType(ValueType type) {
+        return switch (type) {
+            case ListOf list -> list.items();
+            case MapOf map -> map.values();
+            case Scalar _, Struct _, Union _ -> ValueType.ANY;
+        };
+    }
+
+    /** The type that a schema gives to the field with that name. */
+    static ValueType fieldType(ValueType type, String name) {
+        Field field = declared(type, name);
+        return field == null ? elementType(type) : field.type();
+    }
+
+    static @Nullable Field declared(ValueType type, String name) {
+        return type instanceof Struct struct ? struct.fields().get(name) : null;
+    }
+
+    /** The field of this object that the newest schema calls {@code name}. */
+    TypedValue field(String name) {
+        Field wanted = declared(newest, name);
+        ValueType type = fieldType(newest, name);
+        if (!(value instanceof Map<?, ?> object)) {
+            return new TypedValue(null, type, type);
+        }
+        String stored = wanted == null ? name : storedName(wanted, object);
+        if (stored != null && (object.containsKey(stored) || declared(written, stored) != null)) {
+            return new TypedValue(object.get(stored), fieldType(written, stored), type);
+        }
+        if (wanted == null && name.equals(BRANCH_FIELD)) {
+            ValueType named = written instanceof Struct ? written : newest;
+            if (named instanceof Struct struct && !struct.name().isEmpty()) {
+                return new TypedValue(struct.name(), ValueType.TEXT, ValueType.TEXT);
+            }
+        }
+        return new TypedValue(wanted == null ? null : wanted.defaultValue(), type, type);
+    }
+
+    /** Whether {@link #field} returns the stored field of that name, and nothing else. */
+    boolean isStoredAs(String name) {
+        Field wanted = declared(newest, name);
+        if (wanted == null) {
+            return !name.equals(BRANCH_FIELD);
+        }
+        Field stored = declared(written, name);
+        return stored != null
+                ? stored.number() == wanted.number()
+                : wanted.number() == 0
+                        && wanted.aliases().isEmpty()
+                        && wanted.defaultValue() == null;
+    }
+
+    private @Nullable String storedName(Field wanted, Map<?, ?> object) {
+        Field same = declared(written, wanted.name());
+        if (same != null && same.number() == wanted.number()) {
+            return same.name();
+        }
+        if (wanted.number() > 0
+                && written instanceof Struct old
+                && newest instanceof Struct current
+                && old.name().equals(current.name())
+                && old.fields().values().stream().allMatch(field -> field.number() > 0)) {
+            return old.fields().values().stream()
+                    .filter(field -> field.number() == wanted.number())
+                    .map(Field::name)
+                    .findFirst()
+                    .orElse(null);
+        }
+        return object.containsKey(wanted.name())
+                ? wanted.name()
+                : wanted.aliases().stream()
+                        .filter(object::containsKey)
+                        .findFirst()
+                        .orElse(wanted.name());
+    }
+
+    /** Whether the newest schema has renamed or removed this stored field. */
+    boolean isRetired(String stored) {
+        if (!(newest instanceof Struct current) || current.fields().containsKey(stored)) {
+            return false;
+        }
+        if (written instanceof Struct old
+                && !old.name().isEmpty()
+                && old.name().equals(current.name())) {
+            return true;
+        }
+        return current.fields().values().stream().anyMatch(each -> each.aliases().contains(stored));
+    }
+}

@@ -1,0 +1,116 @@
+package io.taffrail.sql;
+
+import io.taffrail.sql.ValueType.Field;
+import io.taffrail.sql.ValueType.Kind;
+import io.taffrail.sql.ValueType.ListOf;
+import io.taffrail.sql.ValueType.MapOf;
+import io.taffrail.sql.ValueType.Scalar;
+import io.taffrail.sql.ValueType.Struct;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Converts a field to text that DuckDB casts to its column's type, because the driver's table
+ * functions cannot return nested types. A part that does not match becomes null and is counted, so
+ * the cast cannot fail. For one thread.
+ */
+final class ValueConverter {
+
+    private final Warnings warnings;
+
+    /** The steps from the column to the part that is being converted. */
+    private final List<String> path = new ArrayList<>();
+
+    ValueConverter(Warnings warnings) {
+        this.warnings = warnings;
+    }
+
+    @Nullable String text(TypedValue value, Column column) {
+        Object converted = convert(column.name(), value, column.type());
+        if (converted instanceof String text && !column.type().equals(ValueType.JSON)) {
+            return text;
+        }
+        return converted == null ? null : JsonMapper.shared().writeValueAsString(converted);
+    }
+
+    private @Nullable Object convert(String step, TypedValue stored, ValueType type) {
+        if (stored.value() == null) {
+            return null;
+        }
+        if (type.equals(ValueType.JSON)) {
+            return stored.value();
+        }
+        path.add(step);
+        TypedValue typed = stored.branch();
+        Object converted =
+                switch (typed.value()) {
+                    case null -> null;
+                    case Object value when type instanceof Scalar scalar ->
+                            scalar(value, typed.written(), scalar);
+                    case Map<?, ?> object when type instanceof Struct struct ->
+                            struct(object, typed, struct);
+                    case Map<?, ?> object when type instanceof MapOf map -> map(object, typed, map);
+                    case List<?> items when type instanceof ListOf list -> list(items, typed, list);
+                    default -> null;
+                };
+        if (converted == null) {
+            warnings.addMismatch(path(), type);
+        }
+        path.removeLast();
+        return converted;
+    }
+
+    private @Nullable String scalar(Object value, ValueType written, Scalar type) {
+        String text = Scalars.text(value, written, type);
+        if (text != null
+                && type.kind() == Kind.DOUBLE
+                && Scalars.isRounded(value.toString(), written)) {
+            warnings.addRounded(path());
+        }
+        return text;
+    }
+
+    private Object struct(Map<?, ?> object, TypedValue typed, Struct type) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        for (Field field : type.fields().values()) {
+            String name = field.name();
+            fields.put(name, convert(name, typed.field(name), field.type()));
+        }
+        for (Map.Entry<?, ?> each : object.entrySet()) {
+            String name = (String) each.getKey();
+            if (!fields.containsKey(name) && each.getValue() != null && !typed.isRetired(name)) {
+                warnings.addOmittedFields(path());
+                break;
+            }
+        }
+        return fields;
+    }
+
+    private @Nullable Object map(Map<?, ?> object, TypedValue typed, MapOf type) {
+        Map<String, @Nullable Object> entries = new LinkedHashMap<>();
+        for (Map.Entry<?, ?> each : object.entrySet()) {
+            String key = Scalars.text(each.getKey(), ValueType.ANY, type.keys());
+            if (key == null) {
+                return null;
+            }
+            entries.put(key, convert("*", typed.element(each.getValue()), type.values()));
+        }
+        return entries;
+    }
+
+    private Object list(List<?> items, TypedValue typed, ListOf type) {
+        List<@Nullable Object> converted = new ArrayList<>(items.size());
+        for (Object item : items) {
+            converted.add(convert(FieldUse.ELEMENT, typed.element(item), type.items()));
+        }
+        return converted;
+    }
+
+    private String path() {
+        return path.stream().reduce("", FieldUse::path);
+    }
+}

@@ -1,0 +1,84 @@
+package io.taffrail.sql;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+
+/** What a result does not show of a topic's values. All threads of a scan add to it. */
+final class Warnings {
+
+    private static final int LINES_MAX = 20;
+
+    /** Field names can be data, so their number has no other limit. */
+    private static final int KEPT_MAX = 1_000;
+
+    private final Set<String> lines = ConcurrentHashMap.newKeySet();
+    private final Map<Counted, LongAdder> counts = new ConcurrentHashMap<>();
+
+    /** A line that begins with a count. */
+    private record Counted(String format, String path, String detail) {}
+
+    void add(String line) {
+        if (lines.size() < KEPT_MAX) {
+            lines.add(line);
+        }
+    }
+
+    void addNotObject() {
+        count("%,d values are not JSON objects, so their fields are null", "", "");
+    }
+
+    void addMismatch(String path, ValueType column) {
+        count(
+                "%,d values of %2$s are not %3$s and are shown as null: read them with value->>'$.%2$s'",
+                path, column.plural());
+    }
+
+    void addRounded(String path) {
+        count(
+                "%,d values of %2$s are rounded to the nearest DOUBLE. Read their digits with value->>'$.%2$s'.",
+                path, "");
+    }
+
+    void addOmittedFields(String path) {
+        count(
+                "%,d values of %2$s have fields that its type omits. Read them with value->'$.%2$s'.",
+                path, "");
+    }
+
+    /** The warning for a field that has no column because another name hides it. */
+    static String caseConflict(String hidden, String visible) {
+        return ("The fields %s and %s differ only in case, which SQL ignores, so both names refer to %2$s."
+                        + " Read the other with value->>'$.%1$s'.")
+                .formatted(hidden, visible);
+    }
+
+    private void count(String format, String path, String detail) {
+        counts.computeIfAbsent(new Counted(format, path, detail), _ -> new LongAdder()).increment();
+    }
+
+    List<String> lines(String topic) {
+        Stream<String> counted =
+                counts.entrySet().stream()
+                        .sorted(Map.Entry.comparingByKey((a, b) -> a.path().compareTo(b.path())))
+                        .map(each ->
+                                each.getKey()
+                                        .format()
+                                        .formatted(
+                                                each.getValue().sum(),
+                                                each.getKey().path(),
+                                                each.getKey().detail()));
+        List<String> all = Stream.concat(counted, lines.stream().sorted()).toList();
+        Stream<String> more =
+                all.size() > LINES_MAX
+                        ? Stream.of(
+                                "%,d more warnings are omitted.".formatted(all.size() - LINES_MAX))
+                        : Stream.empty();
+        return Stream.concat(all.stream().limit(LINES_MAX), more)
+                .map(line -> topic + ": " + line)
+                .toList();
+    }
+}

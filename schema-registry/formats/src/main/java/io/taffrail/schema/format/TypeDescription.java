@@ -1,0 +1,100 @@
+package io.taffrail.schema.format;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Describes the JSON that a schema's codec decodes records to, in one form for all schema
+ * languages. SQL derives its column types from it. Each type is an object with a {@code type}:
+ *
+ * <ul>
+ *   <li>{@code any}, {@code boolean}, {@code long}, {@code unsigned_long}, {@code double}, {@code
+ *       text}, {@code duration}, or {@code decimal} with {@code precision} and {@code scale}.
+ *   <li>{@code date}, {@code time}, {@code timestamp}, {@code local_timestamp} or {@code
+ *       timestamp_nanos}. If the JSON has a number, {@code per_second} is its unit (1 for days).
+ *   <li>{@code list} with {@code items}, or {@code map} with {@code keys} and {@code values}.
+ *   <li>{@code record} with a {@code name} and {@code fields}. A field has a {@code name} and a
+ *       {@code type}, and may have {@code aliases}, a Protobuf {@code number}, a {@code default} as
+ *       JSON text, and {@code always} if the JSON never omits it.
+ *   <li>{@code union}, or {@code messages} for a Protobuf file, with {@code branches} by name.
+ * </ul>
+ *
+ * To tell the branches of an Avro union apart, a type may limit its values with {@code bits},
+ * {@code symbols} or a {@code pattern}, and a field is {@code nullable} or not.
+ *
+ * <p>Named types are expanded, and become {@code any} where that would exceed the limits.
+ */
+public final class TypeDescription {
+
+    private static final int DEPTH_MAX = 16;
+    private static final int TYPES_MAX = 5_000;
+
+    /** How often a recursive type is expanded within itself. */
+    private static final int REPEATS_MAX = 3;
+
+    private final int depthMax;
+    private final List<Object> enclosing = new ArrayList<>();
+    private int types;
+
+    private TypeDescription(int depthMax) {
+        this.depthMax = depthMax;
+    }
+
+    /** The description as JSON. Callers cache it, because it is built anew for each call. */
+    public static String of(ParsedSchema schema) {
+        Function<TypeDescription, ObjectNode> root =
+                switch (schema) {
+                    case AvroSchema avro -> out -> new AvroTypes(out).of(avro.schema());
+                    case ProtoSchema proto -> out -> new ProtoTypes(out).of(proto.linked());
+                    case JsonSchema json -> out -> new JsonTypes(out, json.source()).root();
+                    default -> _ -> type("any");
+                };
+        for (int depthMax = DEPTH_MAX; ; depthMax--) {
+            var description = new TypeDescription(depthMax);
+            ObjectNode type = root.apply(description);
+            if (description.types <= TYPES_MAX || depthMax == 2) {
+                return type.toString();
+            }
+        }
+    }
+
+    /**
+     * A type with parts, unless it is too deep.
+     *
+     * @param identity equal wherever the same definition is used
+     */
+    ObjectNode nested(Object identity, Supplier<ObjectNode> type) {
+        if (enclosing.size() >= depthMax
+                || types > TYPES_MAX
+                || Collections.frequency(enclosing, identity) >= REPEATS_MAX) {
+            return type("any");
+        }
+        enclosing.add(identity);
+        ObjectNode described = type.get();
+        enclosing.removeLast();
+        types += 1 + described.path("fields").size() + described.path("branches").size();
+        return described;
+    }
+
+    static ObjectNode type(String type) {
+        return JsonNodeFactory.instance.objectNode().put("type", type);
+    }
+
+    static ObjectNode list(ObjectNode items) {
+        return type("list").set("items", items);
+    }
+
+    static ObjectNode map(ObjectNode keys, ObjectNode values) {
+        return type("map").set("keys", keys).set("values", values);
+    }
+
+    /** Adds a field to a record, and returns the field. */
+    static ObjectNode field(ObjectNode record, String name, ObjectNode type) {
+        return record.withArrayProperty("fields").addObject().put("name", name).set("type", type);
+    }
+}
