@@ -83,6 +83,8 @@ class CommandPageTest {
                 .results()
                 .map(word -> word.group(1) == null ? word.group() : word.group(1))
                 .map(word -> word.endsWith(".avsc") ? data.resolve(word).toString() : word)
+                .map(word ->
+                        word.matches("@.+\\.csv") ? "@" + data.resolve(word.substring(1)) : word)
                 .toArray(String[]::new);
     }
 
@@ -195,6 +197,29 @@ class CommandPageTest {
         assertThat(run("sql", "select count(*) as n from asked", "--from", "end"))
                 .isEqualTo("n\n0\n");
         assertThat(run("sql", "drop view asked")).contains("only read-only statements");
+    }
+
+    @Test
+    void aCsvFileWithAnInvalidRowAppendsNothing() throws Exception {
+        run("topic", "create", "sheet", "-p", "1");
+        Path file = Files.writeString(data.resolve("sheet.csv"), "a,b\n1,2\n3\n");
+
+        assertThat(run("produce", "sheet", "--csv", "@" + file)).contains("Line 3", "--pad-rows");
+        run("produce", "sheet", "--csv", "--pad-rows", "@" + file);
+
+        assertThat(run("consume", "sheet", "-o", "start", "-e"))
+                .containsOnlyOnce("{\"a\":\"1\",\"b\":\"2\"}")
+                .contains("{\"a\":\"3\",\"b\":null}");
+    }
+
+    @Test
+    void produceKeepsTheLimitsOfTheClientConfiguration() throws Exception {
+        Path file =
+                Files.writeString(
+                        data.resolve("small.properties"), "\uFEFFmax.request.size=150\r\n");
+
+        assertThat(run("--command-config", file.toString(), "produce", "small", "x".repeat(300)))
+                .contains("max.request.size");
     }
 
     @Test
