@@ -94,6 +94,17 @@ class PageTokensTest {
     }
 
     @Test
+    void itCannotDisguiseItsKeyWithASchemaIdHeader() throws Exception {
+        String transaction =
+                """
+                {"records":[{"topic":"carts","key":"c1","value":1,"headers":{"__key_schema_id":{"base64":"AAAAAAE="}}}]}\
+                """;
+
+        assertThat(send(ofCustomer(), "POST", "/transactions", transaction).statusCode())
+                .isEqualTo(403);
+    }
+
+    @Test
     void itsTransactionsAndRepeatedRequestsKeepToItsKey() throws Exception {
         String token = ofCustomer();
         String mine = "{\"records\":[{\"topic\":\"carts\",\"key\":\"c1\",\"value\":1}]}";
