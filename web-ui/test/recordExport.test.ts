@@ -73,6 +73,12 @@ describe("what is left", () => {
 });
 
 describe("a file", () => {
+  it("keeps a formula as text, unless it is raw CSV", () => {
+    const formula = [record(0, 1, { value: "=1+1" })];
+    expect(fileLines("csv", formula, reader)).toContain(",'=1+1,");
+    expect(fileLines("rawCsv", formula, reader)).toContain(",=1+1,");
+  });
+
   it("is CSV that a spreadsheet reads: quotes doubled, nothing for what is missing", () => {
     const text = fileHead("csv") + fileLines("csv", [record(0, 1, { key: 'say "hi", twice', value: { a: 1 }, headers: { trace: "7f" } }), record(0, 2, { key: "", value: "two\nlines" })], reader);
     expect(text).toBe(

@@ -10,7 +10,11 @@ import { EXPORT_CHARS_MAX, EXPORT_RECORDS_MAX, type ExportFormat, fileHead, file
 import styles from "./Records.module.css";
 
 const PAGE_RECORDS = 2_000;
-const TYPES = { jsonl: "application/jsonl", csv: "text/csv" };
+const FORMATS = {
+  jsonl: { label: "Save JSON", content: "JSON lines with the stored bytes", extension: "jsonl", type: "application/jsonl" },
+  csv: { label: "Save CSV", content: "CSV with the values as displayed", extension: "csv", type: "text/csv" },
+  rawCsv: { label: "Save raw CSV", content: "CSV without an apostrophe before formulas", extension: "csv", type: "text/csv" },
+};
 
 interface ExportProps {
   topic: string;
@@ -35,8 +39,8 @@ export function ExportRecords({ topic, reader, shown, query = { from: "earliest"
   }, [selection]);
 
   const run = async (format: ExportFormat) => {
-    const name = `${topic}.${format}`;
-    if (shown !== null) return saveFile(name, TYPES[format], [fileHead(format), fileLines(format, shown, reader)]);
+    const name = `${topic}.${FORMATS[format].extension}`;
+    if (shown !== null) return saveFile(name, FORMATS[format].type, [fileHead(format), fileLines(format, shown, reader)]);
     const stop = new AbortController();
     running.current = stop;
     const parts = [fileHead(format)];
@@ -66,7 +70,7 @@ export function ExportRecords({ topic, reader, shown, query = { from: "earliest"
     running.current = null;
     setProgress(null);
     if (stop.signal.aborted && stop.signal.reason !== "saved") return undefined;
-    if (records > 0) saveFile(name, TYPES[format], parts);
+    if (records > 0) saveFile(name, FORMATS[format].type, parts);
     setNote(`${plural(records, "record")} saved${stop.signal.aborted ? ", stopped before the end" : end}`);
     return undefined;
   };
@@ -83,9 +87,9 @@ export function ExportRecords({ topic, reader, shown, query = { from: "earliest"
   return (
     <span className={styles.export}>
       {note !== null && <span role="status">{note}</span>}
-      {(["jsonl", "csv"] as const).map((format) => (
-        <Button key={format} look="quiet" title={`${format === "jsonl" ? "JSON lines with the stored bytes" : "CSV with the values as displayed"}, at most ${grouped(EXPORT_RECORDS_MAX)} records`} disabled={shown?.length === 0} onClick={() => void run(format)}>
-          {format === "jsonl" ? "Save JSON" : "Save CSV"}
+      {(["jsonl", "csv", "rawCsv"] as const).map((format) => (
+        <Button key={format} look="quiet" title={`${FORMATS[format].content}, at most ${grouped(EXPORT_RECORDS_MAX)} records`} disabled={shown?.length === 0} onClick={() => void run(format)}>
+          {FORMATS[format].label}
         </Button>
       ))}
     </span>

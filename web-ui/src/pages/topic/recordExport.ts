@@ -4,11 +4,11 @@ import { fromBase64, textOf } from "../../decode/bytes";
 import { inFull } from "../../decode/layout";
 import { isJson, type Reading } from "../../decode/reading";
 import type { RecordReader } from "../../decode/useReader";
-import { csvField } from "../../format/csv";
+import { csvField, rawCsvField } from "../../format/csv";
 import { hasTime } from "../../format/times";
 import { inOneLine, membersOf } from "../../json/source";
 
-export type ExportFormat = "jsonl" | "csv";
+export type ExportFormat = "jsonl" | "csv" | "rawCsv";
 
 /** The browser holds the file until it is whole. */
 export const EXPORT_RECORDS_MAX = 100_000;
@@ -66,12 +66,15 @@ const COLUMNS = ["partition", "offset", "timestamp", "key", "value", "headers"] 
 
 /** What a file begins with. */
 export function fileHead(format: ExportFormat): string {
-  return format === "csv" ? `${COLUMNS.join(",")}\r\n` : "";
+  return format === "jsonl" ? "" : `${COLUMNS.join(",")}\r\n`;
 }
 
 /** Records as lines of a file: CSV as in RFC 4180 with keys and values as they are read, or JSON lines that can be produced again with `mode=record`. */
 export function fileLines(format: ExportFormat, records: StoredRecord[], reader: RecordReader): string {
   if (format === "jsonl") return records.map((record) => `${jsonLine(record)}\n`).join("");
+  const field = format === "rawCsv" ? rawCsvField : csvField;
+  // A missing key or value is an empty field, an empty one is `""`.
+  const cell = (reading: Reading): string => (reading.kind === "none" ? "" : field(inFull(reading)));
   return records.map((record) => `${[record.partition, record.offset, hasTime(record.timestamp) ? record.timestamp : "", cell(reader.key(record)), cell(reader.value(record)), csvField(inOneLine(record.headers.json))].join(",")}\r\n`).join("");
 }
 
@@ -94,6 +97,3 @@ export function jsonOfStored(value: StoredBytes | null): string {
   const isItself = DOCUMENT_OR_NUMBER.test(text) && isJson(text) && text === inOneLine(text) && !(text.startsWith("{") && membersOf(text)[0]?.[0] === "base64");
   return isItself ? text : JSON.stringify(text);
 }
-
-/** A missing key or value is an empty field, an empty one is `""`. */
-const cell = (reading: Reading): string => (reading.kind === "none" ? "" : csvField(inFull(reading)));
