@@ -152,7 +152,7 @@ record RandomSales(Random random) {
     }
 
     private String any() {
-        return pick(scalar(), scalar(), scalar(), "items", "(pay->>'card')");
+        return pick(scalar(), scalar(), scalar(), "items[1:2]", "(pay->>'card')");
     }
 
     private String pick(String... choices) {

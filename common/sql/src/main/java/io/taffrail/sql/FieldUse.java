@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -25,18 +26,29 @@ final class FieldUse {
                     "->>?|json|from_json(_strict)?|json_(array_length|contains|each|exists|extract\\w*|keys"
                             + "|merge_patch|pretty|structure|transform(_strict)?|tree|type|valid|value)");
 
+    private static final Set<String> COMPARING =
+            Set.of("min", "max", "median", "greatest", "least");
+
+    private static final Set<String> TEXT_TYPES = Set.of("varchar", "text", "string");
+
     private enum Way {
         /** A result column, which can have any type. */
         SHOWN,
         JSON,
-        TYPED
+        /** Cast to text, which for an object or array is its JSON. */
+        TEXT,
+        TYPED,
+        /** Typed, and compared or sorted without a cast. */
+        COMPARED
     }
 
     private final String name;
     private final Map<String, FieldUse> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private boolean isNamed;
     private boolean isJson;
+    private boolean isText;
     private boolean isTyped;
+    private boolean isCompared;
     private boolean isIndexedFromZero;
 
     private FieldUse(String name) {
@@ -96,6 +108,24 @@ final class FieldUse {
         return isJson && !isTyped;
     }
 
+    /** Whether it is cast to text, and nothing else needs its type. */
+    boolean isOnlyText() {
+        return isText && !isTyped;
+    }
+
+    boolean isTyped() {
+        return isTyped;
+    }
+
+    /** The paths to the fields below that are compared or sorted without a cast. */
+    Stream<String> comparedFields(String path) {
+        return fields.values().stream()
+                .flatMap(field -> {
+                    String below = path(path, field.name);
+                    return field.isCompared ? Stream.of(below) : field.comparedFields(below);
+                });
+    }
+
     /** Index 0 is the first element of a JSON array, and no element of a list. */
     boolean isIndexedFromZero() {
         return isIndexedFromZero;
@@ -104,7 +134,8 @@ final class FieldUse {
     private FieldUse add(String field, Way way) {
         FieldUse use = fields.computeIfAbsent(field, FieldUse::new);
         use.isNamed = true;
-        use.isTyped |= way == Way.TYPED;
+        isTyped |= way == Way.TEXT;
+        use.isTyped |= way == Way.TYPED || way == Way.COMPARED;
         return use;
     }
 
@@ -118,7 +149,10 @@ final class FieldUse {
     private record Walk(FieldUse row, Set<String> tables) {
 
         void visit(JsonNode node, Way way) {
-            reach(node, way).isJson |= way == Way.JSON;
+            FieldUse use = reach(node, way);
+            use.isJson |= way == Way.JSON;
+            use.isText |= way == Way.TEXT;
+            use.isCompared |= way == Way.COMPARED;
         }
 
         /** The use that an expression is a path to; a detached one if it is not a path. */
@@ -152,13 +186,25 @@ final class FieldUse {
 
         private void visitParts(JsonNode node) {
             JsonNode document = document(node);
+            boolean isTextCast =
+                    lowerCase(node.path("cast_type").path("id")).equals("varchar")
+                            || TEXT_TYPES.contains(
+                                    lowerCase(
+                                            node.path("cast_type").path("type_info").path("name")));
+            Way way = isTextCast ? Way.TEXT : compares(node) ? Way.COMPARED : Way.TYPED;
             for (JsonNode part : node) {
                 for (JsonNode each : part.isArray() ? part : List.of(part)) {
                     @SuppressWarnings("ReferenceEquality") // Another argument may be equal to it.
                     boolean isDocument = each == document;
-                    visit(each, isDocument ? Way.JSON : Way.TYPED);
+                    visit(each, isDocument ? Way.JSON : way);
                 }
             }
+        }
+
+        private static boolean compares(JsonNode node) {
+            return node.path("type").asString("").startsWith("COMPARE_")
+                    || node.has("null_order")
+                    || COMPARING.contains(lowerCase(node.path("function_name")));
         }
 
         /** The operand that an expression treats as JSON, or a missing node. */

@@ -88,6 +88,11 @@ final class Scalars {
                             || NUMBER.matcher(text).matches();
             return isNumber ? Double.toString(Double.parseDouble(text)) : null;
         }
+        boolean isShortInteger =
+                value instanceof JsonText && text.length() <= LONG_DIGITS && isInteger(text);
+        if (isShortInteger && column.kind() == Kind.LONG) {
+            return text;
+        }
         if (!NUMBER.matcher(text).matches()) {
             return null;
         }

@@ -21,6 +21,8 @@ import tools.jackson.databind.JsonNode;
  */
 public final class SqlEngine implements AutoCloseable {
 
+    private static final String INTERRUPTED = "INTERRUPT Error";
+
     private final Topics topics;
     private final RecordsFunction records;
     private final Connection engine;
@@ -91,16 +93,20 @@ public final class SqlEngine implements AutoCloseable {
             List<ResultColumn> columns =
                     new TopicViews(topics, records, parser, tree).bind(statement);
             var result = new TextResult(columns);
-            try (PreparedStatement prepared =
-                    engine.prepareStatement(result.query(statement, parser))) {
-                running = prepared;
-                if (!isCancelled) {
-                    pass(result, prepared, sink);
-                }
+            try {
+                execute(result.query(statement, parser), prepared -> pass(result, prepared, sink));
             } catch (SQLException e) {
-                throw new SQLException(result.reason(e), e);
-            } finally {
-                running = null;
+                if (!String.valueOf(e.getMessage()).startsWith(INTERRUPTED)
+                        || isCancelled
+                        || records.failure() != null) {
+                    throw e;
+                }
+                // When one thread fails while a result is streamed, the engine can report only that
+                // it has interrupted the others. It reports the reason if nothing is streamed.
+                execute(result.checksumQuery(statement, parser), PreparedStatement::execute);
+                throw new SqlFailure(
+                        "The query failed after its first rows, and the engine reported no reason. The result is incomplete. Run the query again.",
+                        e);
             }
         } catch (SQLException e) {
             throw failure(statement, e);
@@ -135,6 +141,23 @@ public final class SqlEngine implements AutoCloseable {
             engine.close();
         } catch (SQLException e) {
             throw new SqlFailure(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private interface Execution {
+        void run(PreparedStatement prepared) throws SQLException;
+    }
+
+    private void execute(String query, Execution execution) throws SQLException {
+        try (PreparedStatement prepared = engine.prepareStatement(query)) {
+            running = prepared;
+            if (!isCancelled) {
+                execution.run(prepared);
+            }
+        } catch (SQLException e) {
+            throw new SQLException(TextResult.reason(query, e), e);
+        } finally {
+            running = null;
         }
     }
 

@@ -34,6 +34,10 @@ record TableColumns(List<Column> all, List<FieldUse> retypable) {
                                 "value",
                                 sample.isJson() ? ValueType.JSON : ValueType.TEXT,
                                 Place.VALUE));
+        row.field("value")
+                .comparedFields("value")
+                .map(TableColumns::comparedAsJson)
+                .forEach(tail.getLast().warnings()::add);
         Map<String, Column> taken = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         head.forEach(column -> taken.put(column.name(), column));
         tail.forEach(column -> taken.put(column.name(), column));
@@ -63,6 +67,11 @@ record TableColumns(List<Column> all, List<FieldUse> retypable) {
 
     private static Column own(String name, ValueType type, Place place) {
         return new Column(name, type, place, new ArrayList<>());
+    }
+
+    private static String comparedAsJson(String path) {
+        return path
+                + " is JSON, so numbers in it may not be compared by value. Cast it, or use the field's own column.";
     }
 
     private static String hidden(String field, Column column) {

@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,6 +27,8 @@ final class TextResult {
     private static final Pattern QUOTED_LINE =
             Pattern.compile("^LINE (\\d+)(: .*\\n)( *)\\^", Pattern.MULTILINE);
 
+    private static final String BEFORE_STATEMENT = "FROM /* statement */ (\n";
+
     private final List<ResultColumn> columns;
     private final List<CellType> types;
 
@@ -45,20 +48,29 @@ final class TextResult {
 
     /** The query that returns the statement's rows as text. */
     String query(String statement, StatementParser parser) throws SQLException {
-        if (!isWrapped()) {
-            return statement;
-        }
-        String cells =
-                IntStream.range(0, types.size())
-                        .mapToObj(i -> types.get(i).expression("#" + (i + 1)))
-                        .collect(Collectors.joining(", "));
-        return "FROM (\n" + parser.withoutEnd(statement) + "\n) SELECT " + cells;
+        return isWrapped()
+                ? select(cells(i -> types.get(i).expression("#" + (i + 1))), statement, parser)
+                : statement;
     }
 
-    /** The message of a failure of {@link #query}, with the line numbers of the statement. */
-    String reason(SQLException failure) {
+    /** A query that computes every cell of the statement, and returns one row at the end. */
+    String checksumQuery(String statement, StatementParser parser) throws SQLException {
+        return select("bit_xor(hash(" + cells(i -> "#" + (i + 1)) + "))", statement, parser);
+    }
+
+    private String cells(IntFunction<String> cell) {
+        return IntStream.range(0, types.size()).mapToObj(cell).collect(Collectors.joining(", "));
+    }
+
+    private static String select(String cells, String statement, StatementParser parser)
+            throws SQLException {
+        return BEFORE_STATEMENT + parser.withoutEnd(statement) + "\n) SELECT " + cells;
+    }
+
+    /** The message of a query's failure, with the line numbers of the user's statement. */
+    static String reason(String query, SQLException failure) {
         String message = String.valueOf(failure.getMessage()).replaceFirst("^Query failed: ", "");
-        if (!isWrapped()) {
+        if (!query.startsWith(BEFORE_STATEMENT)) {
             return message;
         }
         return QUOTED_LINE

@@ -28,6 +28,7 @@ final class TopicViews {
                             + "|Cannot (?:access|open) file \"(.+?)\"");
 
     private static final String TYPE_ERROR = "Binder Error";
+    private static final int PAIRED_MAX = 6;
 
     private final Topics topics;
     private final RecordsFunction records;
@@ -53,8 +54,7 @@ final class TopicViews {
 
     /**
      * Creates the views, and returns the columns of the statement's result. If the statement does
-     * not bind, it may treat a time as the stored number or text, or a string as a time. Those
-     * alternatives are tried for each field alone, and then for all.
+     * not bind, the fields that it names are tried with their alternative types.
      */
     List<ResultColumn> bind(String statement) throws SQLException {
         if (StatementParser.listsTables(tree)) {
@@ -63,12 +63,9 @@ final class TopicViews {
         try {
             return describe(statement);
         } catch (SQLException e) {
-            Set<Set<FieldUse>> attempts = new LinkedHashSet<>();
-            if (String.valueOf(e.getMessage()).startsWith(TYPE_ERROR) && !retypable.isEmpty()) {
-                retypable.forEach(field -> attempts.add(Set.of(field)));
-                attempts.add(Set.copyOf(retypable));
-            }
-            for (Set<FieldUse> attempt : attempts) {
+            boolean isTypeError = String.valueOf(e.getMessage()).startsWith(TYPE_ERROR);
+            for (Set<FieldUse> attempt :
+                    attempts(isTypeError ? List.copyOf(retypable) : List.of())) {
                 try {
                     retyped = attempt;
                     for (Map.Entry<String, Opened> view : views.entrySet()) {
@@ -81,6 +78,21 @@ final class TopicViews {
             }
             throw e;
         }
+    }
+
+    /** Each field alone, pairs of the first few, and all. */
+    private static Set<Set<FieldUse>> attempts(List<FieldUse> fields) {
+        Set<Set<FieldUse>> attempts = new LinkedHashSet<>();
+        fields.forEach(field -> attempts.add(Set.of(field)));
+        for (int i = 0; i < Math.min(fields.size(), PAIRED_MAX); i++) {
+            for (int j = 0; j < i; j++) {
+                attempts.add(Set.of(fields.get(i), fields.get(j)));
+            }
+        }
+        if (!fields.isEmpty()) {
+            attempts.add(Set.copyOf(fields));
+        }
+        return attempts;
     }
 
     /** Each table that the engine lacks is a topic, or a mistake. */

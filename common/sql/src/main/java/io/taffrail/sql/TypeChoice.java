@@ -32,8 +32,8 @@ final class TypeChoice {
     private int parts;
 
     /**
-     * @param retyped the fields that get their alternative type: a time instead of text, or the
-     *     stored number or text instead of a time
+     * @param retyped the fields that get their alternative type: a time instead of text, the stored
+     *     number or text instead of a time, or JSON instead of a nested type
      */
     TypeChoice(Set<FieldUse> retyped) {
         this.retyped = retyped;
@@ -64,6 +64,9 @@ final class TypeChoice {
                 Stream.of(shape.scalar, shape.fields, shape.items, shape.mapValues)
                         .filter(Objects::nonNull)
                         .count();
+        if (kinds == 0 && isNested && use.isTyped()) {
+            return json(path + " has no value in the newest records");
+        }
         if (kinds == 0) {
             return isNested ? ValueType.JSON : ValueType.TEXT;
         }
@@ -72,14 +75,20 @@ final class TypeChoice {
             return ValueType.JSON;
         }
         if (kinds > 1 || shape.hasMixedScalars) {
-            warnings.add(
-                    ("%s has values of different types, which are compared as text. To compare"
-                                    + " numbers, use try_cast(… AS DOUBLE).")
-                            .formatted(path));
+            warnings.add(Warnings.mixedTypes(path));
             return isScalarColumn ? ValueType.TEXT : ValueType.JSON;
         }
         if (shape.scalar != null) {
             return scalar(path, shape, shape.scalar, use, isNested);
+        }
+        if (use.isOnlyText()) {
+            return ValueType.JSON;
+        }
+        if (use.isTyped() && use.fields().isEmpty()) {
+            retypable.add(use);
+        }
+        if (retyped.contains(use)) {
+            return json("The statement cannot use %s as a nested type".formatted(path));
         }
         if (shape.items != null) {
             return use.isIndexedFromZero()

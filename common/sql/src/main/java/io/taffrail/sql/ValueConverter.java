@@ -71,6 +71,9 @@ final class ValueConverter {
                 && Scalars.isRounded(value.toString(), written)) {
             warnings.addRounded(path());
         }
+        if (type.kind() == Kind.TEXT && !(value instanceof String)) {
+            warnings.add(Warnings.mixedTypes(path()));
+        }
         return text;
     }
 

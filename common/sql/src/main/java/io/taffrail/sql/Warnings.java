@@ -49,6 +49,11 @@ final class Warnings {
                 path, "");
     }
 
+    static String mixedTypes(String path) {
+        return path
+                + " has values of different types, which are compared as text. To compare numbers, use try_cast(… AS DOUBLE).";
+    }
+
     /** The warning for a field that has no column because another name hides it. */
     static String caseConflict(String hidden, String visible) {
         return ("The fields %s and %s differ only in case, which SQL ignores, so both names refer to %2$s."

@@ -86,6 +86,7 @@ class SqlEngineTest {
         assertThat(topics.scanned.get("orders")).isEqualTo(new RecordParts(false, true));
     }
 
+    /** Repeated, because the engine reports the failure differently from each of its threads. */
     @RepeatedTest(10)
     void aFailureAfterTheFirstRowsFailsTheStatement() {
         topics.with(

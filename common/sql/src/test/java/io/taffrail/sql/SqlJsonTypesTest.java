@@ -51,6 +51,18 @@ class SqlJsonTypesTest {
     }
 
     @Test
+    void anObjectThatIsUsedAsTextIsItsJson() {
+        put("{'pay':{'card':'visa'},'l':[1]}", "{'pay':{'eur':1}}");
+
+        assertThat(lines("SELECT \"offset\" FROM t WHERE pay::TEXT = '{\"eur\":1}'"))
+                .containsExactly("[1]");
+        assertThat(lines("SELECT max(pay.card::VARCHAR) FROM t")).containsExactly("['visa']");
+        assertThat(lines("SELECT unnest(l) FROM t WHERE pay LIKE '%visa%'"))
+                .startsWith("[1]")
+                .hasSize(2);
+    }
+
+    @Test
     void listsStartAtOneUnlessTheStatementUsesIndexZero() {
         put("{'items':[{'id':7},{'id':8}]}");
 
@@ -125,6 +137,29 @@ class SqlJsonTypesTest {
         assertThat(lines("SELECT max(a.old) FROM t"))
                 .startsWith("['x']")
                 .anyMatch(line -> line.contains("a.old is in neither the schema nor the newest"));
+    }
+
+    @Test
+    void numbersThatTheSampleDoesNotShowAreReported() {
+        put(Stream.generate(() -> "{'n':null,'a':{'m':null}}").limit(1_000).toArray(String[]::new));
+        put("{'n':9,'a':{'m':9}}", "{'n':100,'a':{'m':100}}");
+
+        assertThat(lines("SELECT max(n) FROM t")).contains("t: " + Warnings.mixedTypes("n"));
+        assertThat(lines("SELECT max(a.m) FROM t").getLast()).startsWith("t: a.m has no value");
+    }
+
+    @Test
+    void comparingFieldsOfTheValueWithoutACastIsReported() {
+        put("{'pay':{'eur':9}}", "{'pay':{'eur':100}}");
+
+        assertThat(lines("SELECT max(value.pay.eur::INT) FROM t")).containsExactly("[100]");
+        for (String query :
+                List.of(
+                        "SELECT max(value.pay.eur) FROM t",
+                        "FROM t WHERE value.pay.eur > 10",
+                        "FROM t ORDER BY t.value.pay.eur")) {
+            assertThat(lines(query).getLast()).startsWith("t: value.pay.eur is JSON");
+        }
     }
 
     @Test
