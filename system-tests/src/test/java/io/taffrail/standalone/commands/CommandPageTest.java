@@ -177,6 +177,8 @@ class CommandPageTest {
                 "{\"type\":\"record\",\"name\":\"Asked\",\"fields\":[{\"name\":\"n\",\"type\":\"int\"}]}";
         Path file = Files.writeString(data.resolve("asked.avsc"), schema);
         run("schema", "register", "asked-value", file.toString());
+        assertThat(run("sql", "select sum(n), '=1' as f from asked", "--format", "csv", "--raw"))
+                .isEqualTo("sum(n),f\r\n,=1\r\n");
         List<String> produce = new ArrayList<>(List.of("produce", "asked"));
         for (int i = 0; i < 300; i++) {
             produce.add("{\"n\":" + i + "}");
