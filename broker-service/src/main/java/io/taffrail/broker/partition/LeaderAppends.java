@@ -24,6 +24,7 @@ import java.util.List;
 final class LeaderAppends {
 
     private static final long EXPIRY_CHECK_MS = 100;
+    private static final long PACE_CHECK_MS = 20;
 
     private final PartitionId id;
     private final Loop loop;
@@ -45,6 +46,8 @@ final class LeaderAppends {
 
         /** Opens the log where this broker leads and it is not open yet. */
         LeaderAccess access();
+
+        boolean isOutrunningFollowers();
 
         /** The log has grown. */
         void onWritten(LeaderState state, PartitionLog log);
@@ -76,6 +79,11 @@ final class LeaderAppends {
     }
 
     private void hand() {
+        if (lead.isOutrunningFollowers()) {
+            // The requests keep their memory, which in turn stops their connections.
+            loop.schedule(PACE_CHECK_MS, this::hand);
+            return;
+        }
         List<PendingAppend> batch = gathered;
         gathered = new ArrayList<>();
         if (earlyAppends.isAwaited()) {

@@ -87,6 +87,13 @@ final class Leadership implements LeaderAppends.Lead {
     }
 
     @Override
+    public boolean isOutrunningFollowers() {
+        return owner.role() instanceof Leader leader
+                && leader.state().hasFollowers()
+                && leader.state().isOutrunningFollowers(ports.stopwatchMs());
+    }
+
+    @Override
     public void onWritten(LeaderState state, PartitionLog log) {
         state.onAppended(log.view().endOffset(), ports.stopwatchMs());
         onDurable(state, log);

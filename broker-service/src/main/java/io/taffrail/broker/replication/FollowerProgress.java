@@ -124,6 +124,14 @@ final class FollowerProgress {
         return caughtUpMs == LONG_AGO_MS ? UNKNOWN : Math.max(0, nowMs - caughtUpMs);
     }
 
+    /** Whether it keeps fetching, but was more than that long behind at its last fetch. */
+    boolean isFallingBehind(long leaderEndOffset, long nowMs, long limitMs) {
+        return durableEndOffset < leaderEndOffset
+                && !isAway
+                && fetchedMs - caughtUpMs > limitMs
+                && nowMs - fetchedMs <= limitMs;
+    }
+
     /** Whether it had everything at some time not longer ago than that. */
     boolean isInStep(long leaderEndOffset, long nowMs, long lagMaxMs) {
         return durableEndOffset >= leaderEndOffset || nowMs - caughtUpMs <= lagMaxMs;

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderState {
 
+    /** Appends wait from this fraction of the lag that removes a follower from the ISR. */
+    private static final int PACE_DIVISOR = 10;
+
     private final int localId;
     private final int leaderEpoch;
     private final long epochStartOffset;
@@ -246,6 +249,21 @@ public final class LeaderState {
             members.put(id, follower == null ? localNodeEpoch : follower.nodeEpoch());
         }
         return new Proposal(leaderEpoch, isr.partitionEpoch(), members);
+    }
+
+    /**
+     * Whether appends should wait for a follower in the ISR. A leader can write faster than its
+     * followers copy, so a long burst would otherwise leave it as the only in-sync replica.
+     */
+    public boolean isOutrunningFollowers(long nowMs) {
+        long limitMs = lagMaxMs.getAsLong() / PACE_DIVISOR;
+        for (int id : isr.decided()) {
+            FollowerProgress follower = followers.get(id);
+            if (follower != null && follower.isFallingBehind(endOffset, nowMs, limitMs)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean isToBeInSync(int id, long nowMs) {

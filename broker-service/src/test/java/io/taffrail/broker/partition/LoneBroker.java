@@ -12,6 +12,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -46,25 +47,43 @@ public final class LoneBroker {
     }
 
     public LoneBroker(Path directory, String topic, TopicSchemas schemas) throws IOException {
-        this(directory, () -> CompletableFuture.completedFuture(false), topic, schemas);
+        this(
+                directory,
+                () -> CompletableFuture.completedFuture(false),
+                topic,
+                schemas,
+                Clock.system());
     }
 
     /**
      * @param news what the controller answers when it is asked for news
      */
     LoneBroker(Path directory, Supplier<CompletableFuture<Boolean>> news) throws IOException {
-        this(directory, news, TOPIC, TopicSchemas.NONE);
+        this(directory, news, TOPIC, TopicSchemas.NONE, Clock.system());
+    }
+
+    LoneBroker(Path directory, Clock clock) throws IOException {
+        this(
+                directory,
+                () -> CompletableFuture.completedFuture(false),
+                TOPIC,
+                TopicSchemas.NONE,
+                clock);
     }
 
     private LoneBroker(
             Path directory,
             Supplier<CompletableFuture<Boolean>> news,
             String topic,
-            TopicSchemas schemas)
+            TopicSchemas schemas,
+            Clock clock)
             throws IOException {
         this.topic = topic;
         var store = new SyncedAtOnce(directory, ID);
-        var ports = QuietPorts.of(ID, store, () -> REGISTRATION, contacts, news, schemas);
+        var ports =
+                QuietPorts.withClock(
+                        QuietPorts.of(ID, store, () -> REGISTRATION, contacts, news, schemas),
+                        clock);
         partitions =
                 new Partitions(
                         ports, List.of(loop), now -> new EffectiveConfigs(now, ID, Map.of()));
@@ -112,15 +131,14 @@ public final class LoneBroker {
 
     /** The other one, which follows, has everything that this broker has. */
     public void otherHasAll() {
+        otherHas(partition().view().log().endOffset());
+    }
+
+    void otherHas(long endOffset) {
         var log = partition().view().log();
         var read =
                 new ReplicaRead(
-                        OTHER,
-                        REGISTRATION,
-                        leaderEpoch(),
-                        -1,
-                        log.endOffset(),
-                        log.logStartOffset());
+                        OTHER, REGISTRATION, leaderEpoch(), -1, endOffset, log.logStartOffset());
         read.tell(partition(), partition().view());
     }
 

@@ -74,6 +74,26 @@ final class QuietPorts {
                 quiet.schemas());
     }
 
+    static PartitionPorts withClock(PartitionPorts ports, Clock clock) {
+        return new PartitionPorts(
+                ports.localId(),
+                clock,
+                ports.store(),
+                ports.proposals(),
+                (report, onOutcome) -> {},
+                NOBODY,
+                SILENCE,
+                ports.pauseDetector(),
+                ports.contacts(),
+                ports.isActive(),
+                ports.nodeEpoch(),
+                ports.news(),
+                ports.replicaLagMaxMs(),
+                ports.traffic(),
+                ports.disk(),
+                ports.schemas());
+    }
+
     static PartitionPorts of(int localId, LogStore store, PeerRecords peers) {
         return of(localId, store, NOBODY, peers, () -> 1, contacts(), NO_NEWS, TopicSchemas.NONE);
     }
