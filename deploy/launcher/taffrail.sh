@@ -16,11 +16,11 @@
 
 native_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow'
 
-# Records are kept outside the heap. A heap this small is collected fastest by one thread.
+# Records are kept outside the heap.
 # A node that is out of memory exits, so that its supervisor can restart it.
 # The last line maps the startup cache at its original address, so that the services of a machine share its pages. By default the JVM relocates it, which copies
 # 60 MB into each process.
-node_options="-XX:+UseSerialGC -Xss512k -Xms48m -XX:MaxDirectMemorySize=${TAFFRAIL_DIRECT_MEMORY:-512m} $native_options
+node_options="-Xss512k -Xms48m -XX:MaxDirectMemorySize=${TAFFRAIL_DIRECT_MEMORY:-512m} $native_options
   -Djava.awt.headless=true -Dfile.encoding=UTF-8 -XX:+ExitOnOutOfMemoryError
   -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
 
@@ -29,6 +29,14 @@ node_options="-XX:+UseSerialGC -Xss512k -Xms48m -XX:MaxDirectMemorySize=${TAFFRA
 late_c2_options='-XX:Tier4InvocationThreshold=40000 -XX:Tier4MinInvocationThreshold=10000 -XX:Tier4CompileThreshold=100000'
 
 command_options="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 $native_options"
+
+# One thread collects a small heap fastest and with the least memory. From 1 GB, its pauses approach the silence after which a node is fenced.
+collector_options() (
+  case ${TAFFRAIL_JAVA_OPTS:-} in *+UseSerialGC* | *+UseParallelGC* | *+UseG1GC* | *+UseZGC* | *+UseShenandoahGC*) return ;; esac
+  heap=${TAFFRAIL_HEAP:-256m}
+  case $heap in *[gGtT]) large=1 ;; *[mM]) large=1024 ;; *[kK]) large=1048576 ;; *) large=1073741824 ;; esac
+  if [ "${heap%[kKmMgGtT]}" -ge "$large" ] 2>/dev/null; then echo '-XX:+UseG1GC -XX:MaxGCPauseMillis=40'; else echo -XX:+UseSerialGC; fi
+)
 
 # The jars are listed because the startup cache is valid for one order of them, and `lib/*` has the order of the file system.
 class_path() ( # node or cli
@@ -50,8 +58,8 @@ run_node() { # main class, arguments …
   done
   # The JVM itself only prints which memory is full.
   export full_heap="taffrail: this node is shutting down: its heap of ${TAFFRAIL_HEAP:-256m} is full: increase it, for example with TAFFRAIL_HEAP=512m"
-  # shellcheck disable=SC2016
-  exec "$JAVA_HOME/bin/java" $node_options '-XX:OnOutOfMemoryError=echo "$full_heap" >&2' "-Xmx${TAFFRAIL_HEAP:-256m}" "$@"
+  # shellcheck disable=SC2016,SC2046
+  exec "$JAVA_HOME/bin/java" $(collector_options) $node_options '-XX:OnOutOfMemoryError=echo "$full_heap" >&2' "-Xmx${TAFFRAIL_HEAP:-256m}" "$@"
 }
 
 # shellcheck disable=SC2086
@@ -73,7 +81,7 @@ run_command() { # main class, arguments …
 make_start_cache() ( # file, a prefix for the command such as `nice` …
   file=$1
   shift
-  "$@" "$JAVA_HOME/bin/java" $node_options -Xrs "-XX:AOTCacheOutput=$file" '-Xlog:aot*=error' -cp "$(class_path node)" io.taffrail.standalone.WarmUp
+  "$@" "$JAVA_HOME/bin/java" -XX:+UseSerialGC $node_options -Xrs "-XX:AOTCacheOutput=$file" '-Xlog:aot*=error' -cp "$(class_path node)" io.taffrail.standalone.WarmUp
 )
 
 # Whether the command line is that of a node. `taffrail broker` starts one; `taffrail broker list` and `drain` are commands.

@@ -1,0 +1,51 @@
+package io.taffrail.deploy.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.taffrail.deploy.containers.Shell;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CollectorTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', '', Serial",
+        "1023m, '', Serial",
+        "1024M, '', G1",
+        "4g, '', G1",
+        "2147483648, '', G1",
+        "524288k, '', Serial",
+        "4g, -XX:+UseZGC, Z",
+        "'', -Xlog:gc -XX:+UseG1GC, G1"
+    })
+    void aNodeGetsOneCollectorThatSuitsItsHeap(
+            String heap, String options, String collector, @TempDir Path folder) throws Exception {
+        Files.writeString(folder.resolve("node.jars"), "a.jar\n");
+        Shell started =
+                Shell.run(
+                        Map.of(
+                                "JAVA_HOME",
+                                FakeJava.make(folder.resolve("jre"), "25.0.1").home().toString(),
+                                "lib",
+                                folder.toString(),
+                                "scripts",
+                                "deploy/launcher",
+                                "TAFFRAIL_HEAP",
+                                heap,
+                                "TAFFRAIL_JAVA_OPTS",
+                                options),
+                        Duration.ofSeconds(20),
+                        "sh",
+                        "-c",
+                        ". deploy/launcher/taffrail.sh; launch up");
+
+        assertThat(started.output().lines().filter(line -> line.matches("-XX:\\+Use.*GC")))
+                .containsExactly("-XX:+Use" + collector + "GC");
+    }
+}
