@@ -34,6 +34,7 @@ final class LeaderAppends {
     private final Lead lead;
     private final PendingAcks onAllReplicas = new PendingAcks();
     private final PendingAcks onLeader = new PendingAcks();
+    private final ReplicationBacklog backlog = new ReplicationBacklog();
     private final EarlyAppends earlyAppends;
     private final TransactionStarts transactionStarts;
     private final SchemaWaits schemaWaits;
@@ -47,7 +48,9 @@ final class LeaderAppends {
         /** Opens the log where this broker leads and it is not open yet. */
         LeaderAccess access();
 
-        boolean isOutrunningFollowers();
+        boolean isOutrunningFollowers(boolean hasBacklog);
+
+        boolean recompresses();
 
         /** The log has grown. */
         void onWritten(LeaderState state, PartitionLog log);
@@ -79,24 +82,34 @@ final class LeaderAppends {
     }
 
     private void hand() {
-        if (lead.isOutrunningFollowers()) {
+        if (lead.isOutrunningFollowers(backlog.isLarge())) {
             // The requests keep their memory, which in turn stops their connections.
             loop.schedule(PACE_CHECK_MS, this::hand);
             return;
         }
-        List<PendingAppend> batch = gathered;
-        gathered = new ArrayList<>();
+        int count = ReplicationBacklog.turnSize(gathered, lead.recompresses());
+        List<PendingAppend> batch = gathered.subList(0, count);
+        gathered = new ArrayList<>(gathered.subList(count, gathered.size()));
+        boolean hasMore = !gathered.isEmpty();
         if (earlyAppends.isAwaited()) {
             earlyAppends.hold(batch);
         } else {
             append(batch);
+        }
+        if (hasMore) {
+            loop.execute(this::hand);
         }
     }
 
     private void append(List<PendingAppend> batch) {
         switch (lead.access()) {
             case LeaderAccess.Granted(LeaderState state, PartitionLog log) -> {
+                long bytesBefore = state.hasFollowers() ? log.view().sizeInBytes() : 0;
                 writeInTurn(state, log, batch);
+                if (state.hasFollowers()) {
+                    backlog.onWritten(
+                            log.view().endOffset(), log.view().sizeInBytes() - bytesBefore);
+                }
                 lead.onWritten(state, log);
                 expire();
             }
@@ -243,6 +256,7 @@ final class LeaderAppends {
      * @param durableOffset the end of what the leader has durably
      */
     void acknowledge(long highWatermark, long durableOffset) {
+        backlog.onReplicated(highWatermark);
         onAllReplicas.onReached(highWatermark);
         onLeader.onReached(durableOffset);
     }
@@ -253,6 +267,7 @@ final class LeaderAppends {
         schemaWaits.failAll(reason);
         onAllReplicas.failAll(reason);
         onLeader.failAll(reason);
+        backlog.onReplicated(Long.MAX_VALUE);
     }
 
     /**

@@ -87,10 +87,17 @@ final class Leadership implements LeaderAppends.Lead {
     }
 
     @Override
-    public boolean isOutrunningFollowers() {
+    public boolean isOutrunningFollowers(boolean hasBacklog) {
         return owner.role() instanceof Leader leader
                 && leader.state().hasFollowers()
-                && leader.state().isOutrunningFollowers(ports.stopwatchMs());
+                && leader.state().isOutrunningFollowers(hasBacklog, ports.stopwatchMs());
+    }
+
+    @Override
+    public boolean recompresses() {
+        PartitionLog log = owner.log();
+        // The first append opens the log.
+        return log == null || log.config().compression() != null;
     }
 
     @Override

@@ -124,12 +124,15 @@ final class FollowerProgress {
         return caughtUpMs == LONG_AGO_MS ? UNKNOWN : Math.max(0, nowMs - caughtUpMs);
     }
 
-    /** Whether it keeps fetching, but was more than that long behind at its last fetch. */
-    boolean isFallingBehind(long leaderEndOffset, long nowMs, long limitMs) {
+    /** Whether it lacks records, and has fetched or had everything within that time. */
+    boolean isCopying(long leaderEndOffset, long nowMs, long silenceMaxMs) {
         return durableEndOffset < leaderEndOffset
-                && !isAway
-                && fetchedMs - caughtUpMs > limitMs
-                && nowMs - fetchedMs <= limitMs;
+                && nowMs - Math.max(fetchedMs, caughtUpMs) <= silenceMaxMs;
+    }
+
+    /** How long it had been behind at its last fetch. */
+    long fetchLagMs() {
+        return fetchedMs - caughtUpMs;
     }
 
     /** Whether it had everything at some time not longer ago than that. */

@@ -254,12 +254,17 @@ public final class LeaderState {
     /**
      * Whether appends should wait for a follower in the ISR. A leader can write faster than its
      * followers copy, so a long burst would otherwise leave it as the only in-sync replica.
+     *
+     * @param hasBacklog whether many bytes are above the high watermark
      */
-    public boolean isOutrunningFollowers(long nowMs) {
-        long limitMs = lagMaxMs.getAsLong() / PACE_DIVISOR;
+    public boolean isOutrunningFollowers(boolean hasBacklog, long nowMs) {
+        long limitMs = lagMaxMs.getAsLong();
         for (int id : isr.decided()) {
             FollowerProgress follower = followers.get(id);
-            if (follower != null && follower.isFallingBehind(endOffset, nowMs, limitMs)) {
+            if (follower != null
+                    && follower.isCopying(endOffset, nowMs, limitMs / 2)
+                    && (follower.fetchLagMs() > limitMs / PACE_DIVISOR
+                            || (hasBacklog && follower.durableEndOffset() <= highWatermark))) {
                 return true;
             }
         }

@@ -2,9 +2,14 @@ package io.taffrail.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.broker.storage.validation.AppendOrigin;
+import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.records.BatchWriter;
+import io.taffrail.protocol.records.Compression;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,9 +45,35 @@ class OutrunFollowerTest implements Clock {
     @Test
     void appendsContinueWhenItStopsFetching() {
         assertThat(endOffset()).isEqualTo(10);
-        nowMs += 1_200;
+        nowMs += 5_100;
         broker.fireTimers();
         assertThat(endOffset()).isEqualTo(15);
+    }
+
+    @Test
+    void aBurstIsWrittenOnlyAsFarAsTheBacklogAllows() {
+        broker.otherHasAll();
+        broker.fireTimers();
+        broker.otherHasAll();
+        broker.beBusy();
+        for (int i = 0; i < 60; i++) {
+            var batch = new BatchWriter(Compression.NONE, 1 << 20);
+            batch.append(nowMs, null, new byte[1_000_000], List.of());
+            broker.partition()
+                    .append(
+                            new PendingAppend(
+                                    new AppendRequest(batch.build(), AppendOrigin.CLIENT),
+                                    Acks.LEADER,
+                                    Long.MAX_VALUE,
+                                    () -> {},
+                                    _ -> {}));
+        }
+        broker.rest();
+        assertThat(endOffset() - 15).isBetween(32L, 42L);
+
+        broker.otherHasAll();
+        broker.fireTimers();
+        assertThat(endOffset() - 15).isEqualTo(60);
     }
 
     @Override
