@@ -222,6 +222,7 @@ abstract class SchemaSelection {
                     {"type":"bytes","logicalType":"decimal","precision":8,"scale":2} | 0.5 | /f=0.5 | /f=5
                     ["int","long"] | {"long":5} | /f=5 | /f!=5
                     ["int","long"] | {"long":5} | /f/long=5 | /f/int=5
+                    ["null","string",{"type":"record","name":"Card","fields":[{"name":"n","type":"int"}]}] | {"n":5} | /f/Card/n=5 | /f/Card/n=6
                     "double" | "NaN" | /f=NaN | /f=0
                     """)
     void conditionsUseAvrosTypes(String type, String value, String matching, String other)
@@ -240,6 +241,7 @@ abstract class SchemaSelection {
         "/userName=ada, /userName!=ada",
         "/by_day/a_b/user_name=eve, /by_day/aB/user_name=eve",
         "/seen_at>2026-06-01T10:00:00Z, /seenAt<2026-06-01T12:00:00.1+02:00",
+        "/seen_at>2026-06-01 09:00:00, /seen_at>2026-06-01 11:00:00",
         "/took>9s, /took>10.5s",
         "/score=10, /score=1"
     })
@@ -255,6 +257,23 @@ abstract class SchemaSelection {
                 """
                 {"user_name":"ada","by_day":{"a_b":{"userName":"eve"}},"score":10,"seen_at":"2026-06-01T10:00:00.5Z","took":"10s"}\
                 """,
+                matching,
+                other);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/t<2026-01-31T06:00:00Z, /t>2026-01-31T06:00:00Z",
+        "/n/0=1, /n/0=2",
+        "/s=1.0, /s=1"
+    })
+    void conditionsUseJsonSchemasTypes(String matching, String other) throws Exception {
+        search(
+                SchemaType.JSON,
+                """
+                {"properties":{"t":{"type":"string","format":"date-time"},"n":{"type":"array","items":{"type":"number"}},"s":{"type":"string"}}}
+                """,
+                "{\"t\":\"2026-01-31T10:00:00+05:00\",\"n\":[1.0],\"s\":\"1.0\"}",
                 matching,
                 other);
     }

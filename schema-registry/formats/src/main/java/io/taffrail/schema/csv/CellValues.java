@@ -18,6 +18,10 @@ record CellValues(Numbers numbers, Dates dates) {
     /** Shorter numbers may be seconds or a spreadsheet's serial days. */
     private static final Pattern EPOCH_TIME = Pattern.compile("-?[1-9]\\d{11,18}");
 
+    private static final Pattern COMPACT_TIME =
+            Pattern.compile(
+                    "(19|20)\\d\\d(0[1-9]|1[0-2])(0[1-9]|[12]\\d|3[01])([01]\\d|2[0-3])[0-5]\\d([0-5]\\d(\\d{3})?)?");
+
     private static final Pattern OUTER_SPACES = Pattern.compile("^\\h+|(?<!\\h)\\h++$");
 
     static String trim(String cell) {
@@ -87,12 +91,20 @@ record CellValues(Numbers numbers, Dates dates) {
             case TIME -> quote(dates.time(cell));
             case TIMESTAMP, LOCAL_TIMESTAMP ->
                     EPOCH_TIME.matcher(cell).matches()
-                            ? cell
+                            ? epochTime(cell)
                             : quote(dates.timestamp(cell, kind == Kind.LOCAL_TIMESTAMP));
             case OBJECT -> embedded(cell, '{', "object");
             case ARRAY -> embedded(cell, '[', "array");
             case TEXT -> quote(cell);
         };
+    }
+
+    private static String epochTime(String cell) throws InvalidCell {
+        if (COMPACT_TIME.matcher(cell).matches()) {
+            throw new InvalidCell(
+                    "could be an epoch number or a date and time without separators. Write it like 2026-01-31 12:30:00.");
+        }
+        return cell;
     }
 
     private static String bool(String cell) throws InvalidCell {

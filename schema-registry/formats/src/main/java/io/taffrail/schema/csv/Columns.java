@@ -7,6 +7,7 @@ import io.taffrail.schema.format.FieldType.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -86,13 +87,18 @@ final class Columns {
         return similar[0];
     }
 
-    /** The column is the whole key, or the only field of a key that is a record. */
+    /** The column is the whole key, or the only field that a key record requires. */
     private Field keyField(FieldType type) {
         var whole = new Field(type);
-        Field inside =
-                whole.declared().size() == 1
-                        ? whole.add(whole.declared().keySet().iterator().next())
-                        : null;
+        List<String> candidates =
+                whole.declared().entrySet().stream()
+                        .filter(each ->
+                                whole.declared().size() == 1
+                                        || (each.getValue().isRequired()
+                                                && !each.getValue().isNullable()))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        Field inside = candidates.size() == 1 ? whole.add(candidates.getFirst()) : null;
         (inside == null ? whole : inside).column = keyColumn;
         return whole;
     }
@@ -118,7 +124,10 @@ final class Columns {
                             .formatted(show(name), field.column + 1, index + 1));
         }
         field.column = index;
-        if (field.type.kinds().contains(Kind.NUMBER) || field.type.kinds().contains(Kind.INTEGER)) {
+        // A cell that may be text is no evidence of the decimal mark.
+        Set<Kind> kinds = field.type.kinds();
+        if (!kinds.contains(Kind.TEXT)
+                && (kinds.contains(Kind.NUMBER) || kinds.contains(Kind.INTEGER))) {
             numeric.add(index);
         }
     }

@@ -24,8 +24,9 @@ record Row(long line, List<String> cells, BitSet quoted) {
         return (int) cells.stream().filter(cell -> !cell.isBlank()).count();
     }
 
+    /** A quoted empty cell is a value. */
     boolean isBlank() {
-        return cells.stream().allMatch(String::isBlank);
+        return quoted.isEmpty() && cells.stream().allMatch(String::isBlank);
     }
 
     /** Whether a cell is a number or a date, which a column name rarely is. */

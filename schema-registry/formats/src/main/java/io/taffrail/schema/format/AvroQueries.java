@@ -58,6 +58,7 @@ final class AvroQueries {
             List<String> tagged = FieldQuery.append(path, type.getFullName());
             if (step < steps.size() && steps.get(step).equals(type.getFullName())) {
                 follow(type, step + 1, tagged);
+                follow(type, step + 1, path);
             }
             if (types.size() > 1) {
                 follow(type, step, tagged);

@@ -46,7 +46,13 @@ public record FieldQuery(List<String> path, String operand, Kind kind) {
     }
 
     /** Reads an ISO 8601 date or time. Without an offset it is in UTC. */
-    static @Nullable BigDecimal epochSeconds(String text) {
+    static @Nullable BigDecimal epochSeconds(String given) {
+        // A space may separate the date from the time, and a query string turns a plus into one.
+        String text =
+                given.indexOf(' ') < 0
+                        ? given
+                        : given.replaceFirst("^([-\\d]+) ", "$1T")
+                                .replaceFirst(" (\\d\\d:\\d\\d)$", "+$1");
         Instant instant;
         try {
             int time = text.indexOf('T');

@@ -10,11 +10,26 @@ import tools.jackson.databind.JsonNode;
 final class JsonCodec implements RecordCodec {
 
     private final JsonValidator validator;
+    private final JsonFieldTypes types;
     private final Strings strings;
 
-    JsonCodec(JsonValidator validator, JsonNode schema) {
+    JsonCodec(JsonValidator validator, JsonFieldTypes types) {
         this.validator = validator;
-        this.strings = strings(schema);
+        this.types = types;
+        this.strings = strings(types.node());
+    }
+
+    @Override
+    public List<FieldQuery> queries(List<String> path, String operand) {
+        return types.kindsAt(path).stream()
+                .map(type ->
+                        switch (type) {
+                            case INTEGER, NUMBER -> FieldQuery.Kind.NUMBER;
+                            case DATE, TIMESTAMP -> FieldQuery.Kind.INSTANT;
+                            default -> FieldQuery.Kind.TEXT;
+                        })
+                .map(kind -> new FieldQuery(path, kind.number(operand), kind))
+                .toList();
     }
 
     /** Judged by the root's {@code type} or {@code enum}. Other schemas may accept anything. */

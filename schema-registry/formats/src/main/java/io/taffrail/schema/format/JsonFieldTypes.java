@@ -23,11 +23,37 @@ record JsonFieldTypes(JsonNode node, JsonNode document, JsonReferences reference
         return merge(List.of(this), true);
     }
 
-    private static FieldType merge(List<JsonFieldTypes> declarations, boolean isRequired) {
+    /** The types at a path of property names and array indexes. */
+    Set<Kind> kindsAt(List<String> steps) {
+        List<JsonFieldTypes> found = List.of(this);
+        for (String step : steps) {
+            found =
+                    expand(found).stream()
+                            .map(part -> part.child(step))
+                            .filter(child -> child.node.isObject())
+                            .toList();
+        }
+        return merge(found, false).kinds();
+    }
+
+    private JsonFieldTypes child(String step) {
+        JsonNode property = node.path("properties").path(step);
+        return at(
+                property.isMissingNode()
+                        ? node.path(node.has("items") ? "items" : "additionalProperties")
+                        : property);
+    }
+
+    private static List<JsonFieldTypes> expand(List<JsonFieldTypes> declarations) {
         List<JsonFieldTypes> parts = new ArrayList<>(declarations);
         for (int i = 0; i < parts.size() && parts.size() < PARTS_MAX; i++) {
             parts.get(i).addParts(parts);
         }
+        return parts;
+    }
+
+    private static FieldType merge(List<JsonFieldTypes> declarations, boolean isRequired) {
+        List<JsonFieldTypes> parts = expand(declarations);
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         boolean isNullable = false;
         boolean isOpen = true;

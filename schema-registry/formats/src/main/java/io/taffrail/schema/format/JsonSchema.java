@@ -20,7 +20,7 @@ final class JsonSchema implements ParsedSchema {
         this.source = source;
         this.tree = tree;
         this.text = JsonTrees.minimized(source.text());
-        this.codec = new JsonCodec(validator, tree);
+        this.codec = new JsonCodec(validator, root());
     }
 
     /**

@@ -207,6 +207,33 @@ class CsvRecordsTest {
     }
 
     @Test
+    void aCellThatIsStoredAsTextDoesNotSetTheDecimalMark() throws InvalidSchema {
+        values = record("{'name':'size','type':['string','double']},{'name':'w','type':'double'}");
+        assertThat(read("size,w\n\"1,5\",1.234")).containsExactly("{'size':'1,5','w':1.234}");
+    }
+
+    @Test
+    void aRowOfQuotedEmptyCellsIsARecord() {
+        assertThat(read("\"\",\"\"\na,b\n\"\",\"\"\n,\nx,y"))
+                .containsExactly("{'a':'','b':''}", "{'a':'x','b':'y'}");
+    }
+
+    @Test
+    void aKeyMayGainFieldsWithDefaults() throws InvalidSchema {
+        options.put("key_column", "id");
+        keys =
+                record(
+                        "{'name':'id','type':'int'},{'name':'region','type':'string','default':'eu'}");
+        assertThat(read("id,v\n1,x")).containsExactly("{'id':1} {'id':'1','v':'x'}");
+    }
+
+    @Test
+    void aTimeWithoutSeparatorsIsAmbiguous() {
+        assertThatThrownBy(() -> readCell("instant", "20260131123000", null))
+                .hasMessageContaining("could be an epoch number");
+    }
+
+    @Test
     void aFileLongerThanTheSampleIsReadWhole() {
         assertThat(read("a,b\n" + "\"x\ny\",1\n".repeat(20_000)))
                 .hasSize(20_000)
