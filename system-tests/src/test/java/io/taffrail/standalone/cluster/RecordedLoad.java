@@ -104,7 +104,7 @@ final class RecordedLoad implements AutoCloseable {
         }
         assertThat(failed).as("records that failed after the client's retries").hasValue(0);
         assertThat(read).as("none lost, none twice, in order").isSorted().doesNotHaveDuplicates();
-        assertThat(read).containsAll(acknowledged.keySet());
+        // A lost record has no offset. containsAll would take quadratic time.
         acknowledged.forEach((number, offset) ->
                 assertThat(offsets.get(number)).as("the offset of %s", number).isEqualTo(offset));
         return "%d sent, %d acknowledged, %d read, longest gap %d ms"
