@@ -152,8 +152,11 @@ final class ProduceCommand implements Callable<Integer> {
             reportDryRun(count.get());
             return 0;
         }
-        try (var sender =
-                new RecordSender(target.configure(cluster.properties(), acks, compression))) {
+        try (Sender sender =
+                records.hasKeyVersions()
+                        ? new GatewaySender(cluster.requireGateway(), topic)
+                        : new RecordSender(
+                                target.configure(cluster.properties(), acks, compression))) {
             try {
                 readAll(check, sender::send);
             } catch (CommandFailure | TextException | IOException invalid) {

@@ -13,8 +13,8 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
-/** Sends records in order, stops at the first failure, and reports how many were stored. */
-final class RecordSender implements AutoCloseable {
+/** Sends records with a Kafka producer. */
+final class RecordSender implements Sender {
 
     private final KafkaProducer<byte[], byte[]> producer;
     private final AtomicLong acknowledged = new AtomicLong();
@@ -28,10 +28,8 @@ final class RecordSender implements AutoCloseable {
                         properties, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    /**
-     * @throws CommandFailure if this or an earlier record has failed
-     */
-    void send(ProducerRecord<byte[], byte[]> record) {
+    @Override
+    public void send(ProducerRecord<byte[], byte[]> record) {
         try {
             if (failure.get() == null) {
                 producer.send(record, this::onCompletion);
@@ -54,8 +52,8 @@ final class RecordSender implements AutoCloseable {
         }
     }
 
-    /** Waits for all acknowledgements. */
-    void finish() {
+    @Override
+    public void finish() {
         producer.flush();
         requireNoFailure();
     }
@@ -81,12 +79,13 @@ final class RecordSender implements AutoCloseable {
         }
     }
 
-    long acknowledged() {
+    @Override
+    public long acknowledged() {
         return acknowledged.get();
     }
 
-    /** The last acknowledged record, or null if there is none. */
-    @Nullable RecordMetadata last() {
+    @Override
+    public @Nullable RecordMetadata last() {
         return last;
     }
 

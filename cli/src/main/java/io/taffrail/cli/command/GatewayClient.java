@@ -121,6 +121,22 @@ public final class GatewayClient {
         return isUnknown ? Optional.empty() : Optional.of(answer(request, response));
     }
 
+    /** Posts record objects, one per line, and returns the result or the error of each. */
+    public JsonNode produce(String topic, String lines) throws InterruptedException {
+        HttpRequest request =
+                request("/topics/" + encoded(topic) + "/records?mode=record")
+                        .setHeader("Content-Type", "application/x-ndjson")
+                        .timeout(FILE_TIMEOUT)
+                        .POST(BodyPublishers.ofString(lines))
+                        .build();
+        HttpResponse<String> response = exchange(request);
+        JsonNode results = read(request, response.statusCode(), response.body()).path("results");
+        if (!results.isArray()) {
+            throw refusal(request, response.statusCode(), response.body());
+        }
+        return results;
+    }
+
     private HttpRequest withBody(String method, String path, @Nullable Object body) {
         return request(path)
                 .setHeader("Content-Type", "application/json")

@@ -8,7 +8,6 @@ import io.taffrail.schema.RecordName;
 import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.InvalidSchema;
-import io.taffrail.schema.format.KeySchemas.Version;
 import io.taffrail.schema.format.ParsedSchema;
 import io.taffrail.schema.format.SchemaParser;
 import io.taffrail.schema.format.SchemaSource;
@@ -125,14 +124,11 @@ public final class ClusterSchemas {
                 .map(found -> new Numbered(found.path("id").asInt(0), parse(found)));
     }
 
-    /** The versions of a subject that are not deleted, oldest first. */
-    List<Version> versions(String subject) {
-        String path = "/subjects/" + encoded(subject) + "/versions";
-        return find(path).stream()
-                .flatMap(JsonNode::valueStream)
-                .flatMap(number -> find(path + "/" + number.asInt(0)).stream())
-                .map(found -> new Version(found.path("id").asInt(0), parse(found)))
-                .toList();
+    /** The number of versions, including soft-deleted ones. */
+    int versionCount(String subject) {
+        return find("/subjects/" + encoded(subject) + "/versions?deleted=true")
+                .map(JsonNode::size)
+                .orElse(0);
     }
 
     private Optional<JsonNode> find(String path) {

@@ -4,11 +4,7 @@ import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.schema.ClusterSchemas.Numbered;
 import io.taffrail.schema.RecordId;
 import io.taffrail.schema.format.GivenData;
-import io.taffrail.schema.format.GivenData.Notation;
-import io.taffrail.schema.format.KeySchemas;
-import io.taffrail.schema.format.KeySchemas.Version;
 import io.taffrail.schema.format.Misfit;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -18,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param keys empty when keys have none
  * @param values empty when values have none
- * @param keyVersions for a compacted topic, whose keys must keep their bytes; otherwise empty
+ * @param hasKeyVersions whether the topic is compacted and its key schema has several versions
  */
 public record TopicRecords(
-        Optional<Numbered> keys, Optional<Numbered> values, List<Version> keyVersions) {
+        Optional<Numbered> keys, Optional<Numbered> values, boolean hasKeyVersions) {
 
     /** Of a topic without schemas. */
     public static final TopicRecords PLAIN =
-            new TopicRecords(Optional.empty(), Optional.empty(), List.of());
+            new TopicRecords(Optional.empty(), Optional.empty(), false);
 
     public static TopicRecords of(ClusterSchemas schemas, String topic, boolean isCompacted) {
         // One question is enough for most topics, which have no schema.
@@ -33,9 +29,9 @@ public record TopicRecords(
         return new TopicRecords(
                 latest(schemas, subjects, topic + "-key"),
                 latest(schemas, subjects, topic + "-value"),
-                isCompacted && subjects.contains(topic + "-key")
-                        ? schemas.versions(topic + "-key")
-                        : List.of());
+                isCompacted
+                        && subjects.contains(topic + "-key")
+                        && schemas.versionCount(topic + "-key") > 1);
     }
 
     private static Optional<Numbered> latest(
@@ -47,10 +43,7 @@ public record TopicRecords(
      * @param place where the key was written, for the message when it does not fit
      */
     public byte @Nullable [] key(byte @Nullable [] key, String place) {
-        byte[] latest = encoded(key, keys, place + ": the key");
-        return key == null || latest == null || latest == key || keyVersions.isEmpty()
-                ? latest
-                : new KeySchemas(keyVersions).oldest(key, Notation.UNSTATED, latest);
+        return encoded(key, keys, place + ": the key");
     }
 
     /** The same for a value. */

@@ -377,6 +377,29 @@ class RecordCommandsTest {
                 .containsOnly(keys.substring(0, keys.length() / 2));
     }
 
+    @Test
+    void aTombstoneHasTheBytesAndThePartitionOfAKeyThatWasStoredWithTheSecondVersion()
+            throws Exception {
+        create(topic, "-p", "6", "-c", "cleanup.policy=compact");
+        String schema = "{'type':'enum','name':'E','doc':'%s','symbols':['A']}";
+        register(topic + "-key", schema.formatted("first"));
+        int second = register(topic + "-key", schema.formatted("second"));
+        String key =
+                Base64.getEncoder()
+                        .encodeToString(ByteBuffer.allocate(6).putInt(1, second).array());
+        run(
+                "{\"key\":{\"base64\":\"" + key + "\"},\"value\":\"v\"}\n",
+                "produce",
+                topic,
+                "--records");
+        register(topic + "-key", schema.formatted("third"));
+        run("", "produce", topic, "-k", "A", "--tombstone");
+        String keys =
+                run("", "consume", topic, "-o", "start", "-e", "--stored", "-f", "%p %k</>")
+                        .output();
+        assertThat(keys.split("</>")).hasSize(2).containsOnly(keys.split("</>")[0]);
+    }
+
     private static byte[] secondSymbol(int schemaId) {
         return ByteBuffer.allocate(6).put((byte) 0).putInt(schemaId).put((byte) 2).array();
     }

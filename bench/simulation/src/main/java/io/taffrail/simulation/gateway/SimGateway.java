@@ -92,6 +92,9 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
                         this,
                         KnownSchemas.NONE,
                         topics,
+                        _ -> {
+                            throw new IllegalStateException("simulated topics have no key schemas");
+                        },
                         new ProducerLimits(1 << 20, 1_000, deliveryMs),
                         clock,
                         loop,

@@ -30,6 +30,7 @@ import io.taffrail.gateway.rest.v3.RecordSender;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.SharedFetches;
 import io.taffrail.gateway.stream.Subscriptions;
+import io.taffrail.gateway.table.TableReader;
 import io.taffrail.gateway.table.Tables;
 import io.taffrail.gateway.transaction.Admission;
 import io.taffrail.gateway.transaction.TransactionPool;
@@ -81,6 +82,8 @@ class RecordsConfiguration {
             ClusterMetadata metadata,
             DoorSchemas schemas,
             TopicDirectory topics,
+            Tables tables,
+            PartitionReader reader,
             PartitionWriter writer,
             ClusterAdmin admin,
             GatewayTime time) {
@@ -90,6 +93,7 @@ class RecordsConfiguration {
                         admin,
                         schemas.known(),
                         topics,
+                        new TableReader(tables, reader, schemas.known(), Scheduler.SYSTEM),
                         config.producer(),
                         time.clock(),
                         time.timers(),

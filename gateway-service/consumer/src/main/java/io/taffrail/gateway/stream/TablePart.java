@@ -3,6 +3,7 @@ package io.taffrail.gateway.stream;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.protocol.records.BatchReader;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,17 @@ public interface TablePart {
 
     /** Whether the record has that key, possibly with another version of the key's schema. */
     boolean hasKey(BatchReader record, ByteBuffer key);
+
+    /**
+     * The latest record of one encoding of a key.
+     *
+     * @param key as it is stored, or null if only the record has that
+     * @param rowTimestampMs of the row's record in this partition; -1 if the row is deleted there
+     */
+    record StoredEncoding(long offset, byte @Nullable [] key, long rowTimestampMs) {}
+
+    /** The key's encodings without a tombstone; empty unless its schema has several versions. */
+    List<StoredEncoding> encodings(byte[] key);
 
     /** The present state of all partitions that were opened together. */
     Snapshot snapshot();

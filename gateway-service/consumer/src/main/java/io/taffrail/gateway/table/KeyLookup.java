@@ -1,6 +1,7 @@
 package io.taffrail.gateway.table;
 
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.schema.StoredKeys.StoredKey;
 import io.taffrail.gateway.stream.TablePart;
 import java.util.Arrays;
 import java.util.List;
@@ -29,6 +30,18 @@ public record KeyLookup(List<TableRecord> records, Map<TopicPartition, TablePart
                                 keys.stream().anyMatch(key -> Arrays.equals(key, each.candidate())))
                         .toList(),
                 tables);
+    }
+
+    /** Whether the record was in the log at the lookup, and is not among its results. */
+    boolean hasPassedOver(StoredKey key) {
+        return tables.keySet().stream()
+                        .anyMatch(each ->
+                                each.partition() == key.partition()
+                                        && key.offset() < searchedTo(each))
+                && records.stream()
+                        .noneMatch(each ->
+                                each.partition().partition() == key.partition()
+                                        && each.offset() == key.offset());
     }
 
     /** Up to where that partition was looked at. */

@@ -32,6 +32,9 @@ final class PartitionTable {
     private boolean isComplete = true;
     private long sweptOffset;
 
+    /** Only if the key schema has several versions. */
+    private @Nullable KeyEncodings encodings;
+
     private record Waiter(long offset, CompletableFuture<Boolean> reached) {}
 
     /**
@@ -70,6 +73,12 @@ final class PartitionTable {
             return true;
         }
         KeyHash hash = KeyHash.of(keys.identity(key, record));
+        if (keys.areSeveral()) {
+            encodings = encodings == null ? new KeyEncodings(hasRoom, space) : encodings;
+            if (!encodings.take(hash, record)) {
+                return false;
+            }
+        }
         preserve(hash);
         boolean isTombstone = record.valueLength() < 0;
         if (isTombstone && !keepsTombstones) {
@@ -111,6 +120,9 @@ final class PartitionTable {
         if (offset < position) {
             // What was read is not in the log any more.
             index.clear();
+            if (encodings != null) {
+                encodings.clear();
+            }
             snapshots.forEach(snapshot -> snapshot.isIntact = false);
             position = offset;
         } else {
@@ -126,6 +138,9 @@ final class PartitionTable {
     /** Streams that began with this table may still look up keys. Call it after {@link #end}. */
     synchronized void retire() {
         index.retire();
+        if (encodings != null) {
+            encodings.retire();
+        }
     }
 
     /** It is no longer read, so nothing waits any longer. */
@@ -171,6 +186,11 @@ final class PartitionTable {
     /** The key's latest record or tombstone, or null. */
     synchronized @Nullable Entry latest(KeyHash key) {
         return index.get(key);
+    }
+
+    /** Empty unless the key schema has several versions. */
+    synchronized List<KeyEncodings.Encoding> encodings(KeyHash key) {
+        return encodings == null ? List.of() : encodings.of(key);
     }
 
     synchronized Snapshot snapshot() {

@@ -26,9 +26,9 @@ public record TableKey(List<byte[]> forms, List<byte[]> numbers) {
                 KeyBytes.numbers(text).stream().filter(bytes -> !KeyBytes.isText(bytes)).toList());
     }
 
-    /** Whether only the table can tell its bytes: text or number, or which version of a schema. */
+    /** Whether only the table can tell its bytes: a text or a number. */
     public boolean isAmbiguous() {
-        return forms.size() == 1 ? !numbers.isEmpty() : forms.size() > 2;
+        return forms.size() == 1 && !numbers.isEmpty();
     }
 
     /** The key of the record that follows {@code latest}. */

@@ -7,10 +7,13 @@ import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.gateway.schema.StoredKeys;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.TablePart;
+import io.taffrail.gateway.stream.TablePart.StoredEncoding;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.protocol.records.CorruptBatchException;
@@ -18,10 +21,12 @@ import io.taffrail.protocol.records.LastHeader;
 import io.taffrail.schema.SchemaHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +34,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the latest record of a key: the table has its offset, and the log the record. */
-public final class TableReader {
+public final class TableReader implements StoredKeys {
 
     /** A batch comes whole, however little is asked for. */
     private static final int FETCH_BYTES = 1024;
@@ -85,6 +90,85 @@ public final class TableReader {
     public CompletableFuture<Answer<KeyLookup>> find(
             List<TopicPartition> partitions, TableKey key, Map<TopicPartition, Long> atLeast) {
         return new Lookup(partitions, key, atLeast).attempt();
+    }
+
+    @Override
+    public Answer<Rows> open(TopicImage topic) {
+        List<TopicPartition> partitions =
+                topic.partitions().stream()
+                        .map(each -> new TopicPartition(topic.name(), each.partition()))
+                        .toList();
+        return tables.now(partitions, Map.of(), isolation)
+                .join()
+                .map(parts -> key -> encodings(topic.id(), parts, key));
+    }
+
+    /**
+     * The encodings of a key that a lookup has passed over, and that compaction retains. Blocks.
+     */
+    public Answer<List<StoredKey>> superseded(UUID topicId, KeyLookup found, byte[] key) {
+        return encodings(topicId, found.tables(), key)
+                .map(all -> all.stream().filter(found::hasPassedOver).toList());
+    }
+
+    private record Located(Place place, StoredEncoding encoding) {
+        static final Comparator<Located> BY_TIME =
+                Comparator.comparingLong((Located each) -> each.encoding.rowTimestampMs())
+                        .thenComparingLong(each -> each.place.offset())
+                        .thenComparingInt(each -> each.place.partition().partition());
+    }
+
+    private Answer<List<StoredKey>> encodings(
+            UUID topicId, Map<TopicPartition, TablePart> parts, byte[] key) {
+        List<Located> all = new ArrayList<>();
+        parts.forEach((partition, table) -> {
+            for (StoredEncoding each : table.encodings(key)) {
+                all.add(
+                        new Located(
+                                new Place(topicId, partition, each.offset(), key, table), each));
+            }
+        });
+        if (all.size() >= KeyEncodings.PER_ROW_MAX) {
+            return Answer.refused(
+                    Rejection.INVALID_RECORD,
+                    ("the latest key schema merges at least %d stored keys into this row, but the limit"
+                                    + " is %d: register a version that has the fields that distinguish them")
+                            .formatted(all.size(), KeyEncodings.PER_ROW_MAX - 1));
+        }
+        all.sort(Located.BY_TIME.reversed());
+        List<StoredKey> keys = new ArrayList<>();
+        for (Located each : all) {
+            switch (stored(each)) {
+                case Answer.Given<Optional<StoredKey>>(var found) -> found.ifPresent(keys::add);
+                case Answer.Refused<Optional<StoredKey>>(Rejected why) -> {
+                    return Answer.refused(why);
+                }
+            }
+        }
+        return Answer.of(keys);
+    }
+
+    /** Empty if retention has deleted the record. */
+    private Answer<Optional<StoredKey>> stored(Located located) {
+        Place place = located.place();
+        int partition = place.partition().partition();
+        byte[] known = located.encoding().key();
+        if (known != null) {
+            return Answer.of(Optional.of(new StoredKey(partition, place.offset(), known, null)));
+        }
+        return readAll(List.of(place))
+                .join()
+                .map(List::getFirst)
+                .flatMap(found -> {
+                    if (!found.isExpected()) {
+                        tables.discard(place.partition().topic());
+                        return Answer.refused(
+                                Rejection.LEADER_NOT_AVAILABLE,
+                                "the key's record was compacted during the lookup: retry");
+                    }
+                    return Answer.of(
+                            Optional.ofNullable(found.record()).map(TableRecord::storedKey));
+                });
     }
 
     /** The attempts of one lookup, one after the other. */

@@ -1,13 +1,10 @@
 package io.taffrail.gateway.table;
 
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.schema.StoredKeys.StoredKey;
 import io.taffrail.gateway.stream.FetchedChunk;
-import io.taffrail.protocol.records.RecordHeader;
-import io.taffrail.schema.SchemaHeader;
 import java.util.Comparator;
-import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,14 +30,8 @@ public record TableRecord(
                     .thenComparingLong(TableRecord::offset)
                     .thenComparingInt(record -> record.partition().partition());
 
-    /** The headers of a record that replaces this one, whose key needs the same schema id. */
-    public List<RecordHeader> headersAfter(List<RecordHeader> requested) {
-        return keyHeader == null
-                ? requested
-                : Stream.concat(
-                                requested.stream(),
-                                Stream.of(new RecordHeader(SchemaHeader.name(true), keyHeader)))
-                        .toList();
+    public StoredKey storedKey() {
+        return new StoredKey(partition.partition(), offset, key, keyHeader);
     }
 
     public RecordTag tag() {

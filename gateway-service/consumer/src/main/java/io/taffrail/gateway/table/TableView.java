@@ -115,6 +115,25 @@ final class TableView {
             return stored != null && keys.identity(stored, record).equals(keys.identity(key, null));
         }
 
+        @Override
+        public List<StoredEncoding> encodings(byte[] key) {
+            onUse.run();
+            KeyHash hash = KeyHash.of(keys.identity(ByteBuffer.wrap(key), null));
+            Entry row = table.latest(hash);
+            long timestampMs = row == null || row.isTombstone() ? -1 : row.timestampMs();
+            return table.encodings(hash).stream()
+                    .map(each -> new StoredEncoding(each.offset(), bytes(each, key), timestampMs))
+                    .toList();
+        }
+
+        /** A correct guess saves a fetch. */
+        private byte @Nullable [] bytes(KeyEncodings.Encoding encoding, byte[] key) {
+            return keys.guesses(key)
+                    .filter(guess -> encoding.isOf(KeyHash.of(ByteBuffer.wrap(guess))))
+                    .findFirst()
+                    .orElse(null);
+        }
+
         /** Whether another partition has a newer tombstone, or if wanted a newer record. */
         private boolean isSuperseded(
                 ByteBuffer key, KeyHash hash, Entry own, boolean byRecordsToo) {
@@ -148,7 +167,7 @@ final class TableView {
         /** A deleted key is created again there, and must be visible whatever its timestamp. */
         private boolean isDefaultPartition(ByteBuffer key) {
             // With several schema versions, each of the key's encodings has its own partition.
-            if (keys.ids().size() > 1) {
+            if (keys.areSeveral()) {
                 return false;
             }
             byte[] bytes = new byte[key.remaining()];

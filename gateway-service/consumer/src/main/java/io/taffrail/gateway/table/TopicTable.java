@@ -107,7 +107,7 @@ final class TopicTable {
 
     /** The index depends on the key schemas, so it is rebuilt when they change. */
     boolean hasKeys(KeyVersions current) {
-        return keys.ids().equals(current.ids());
+        return keys.ids().equals(current.ids()) && keys.areSeveral() == current.areSeveral();
     }
 
     /** Starts to read the partition when it is first needed. */

@@ -48,10 +48,16 @@ public final class DataDecoder {
      * @param isDeclared whether the client states that the data has a schema, so that any will do
      */
     public boolean find(ByteBuffer data, @Nullable BatchReader record, boolean isDeclared) {
-        header =
+        SchemaHeader named =
                 record == null
                         ? null
                         : SchemaHeader.parse(LastHeader.of(record, SchemaHeader.nameBytes(isKey)));
+        return findWith(named, data, isDeclared);
+    }
+
+    /** The same for a record whose header is already parsed. */
+    boolean findWith(@Nullable SchemaHeader named, ByteBuffer data, boolean isDeclared) {
+        header = named;
         schema = header == null ? byPrefix(data, isDeclared) : schemas.byHeader(header);
         return schema != null;
     }

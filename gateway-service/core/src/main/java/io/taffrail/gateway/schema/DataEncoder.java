@@ -72,6 +72,12 @@ public final class DataEncoder implements DataForm {
         }
     }
 
+    /** Whether a record header names this encoder's schema. */
+    public boolean isNamedBy(SchemaHeader header) {
+        KnownSchema named = encoded.schemas().byHeader(header);
+        return named != null && named.id() == schema.id();
+    }
+
     private byte[] withId(byte[] record) {
         RecordId.put(record, schema.id());
         return record;

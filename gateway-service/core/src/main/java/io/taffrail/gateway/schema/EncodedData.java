@@ -10,8 +10,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Keys or values of a topic that come with the id of their schema. What the broker would refuse is
- * refused here, since it refuses the records of others in the same batch too.
+ * Keys or values of a topic that come with the id of their schema. Invalid data is rejected here,
+ * because the broker would reject the whole batch, including the records of other senders.
  *
  * @param subject the topic's own
  */

@@ -12,6 +12,7 @@ import io.taffrail.schema.format.KeySchemas.Version;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,12 +28,17 @@ public final class KeyVersions {
     private final String topic;
     private final List<Integer> ids;
     private final KeySchemas versions;
+    private final boolean areSeveral;
 
     private KeyVersions(KnownSchemas schemas, String topic, List<KnownSchema> known) {
         this.schemas = schemas;
         this.topic = topic;
         this.ids = known.stream().map(KnownSchema::id).toList();
         this.versions = new KeySchemas(known.stream().map(KeyVersions::version).toList());
+        this.areSeveral =
+                ids.size() > 1
+                        || ids.size() == 1
+                                && schemas.hasDeletedVersions(TopicSubjects.of(topic).key());
     }
 
     public static Answer<KeyVersions> of(KnownSchemas schemas, String topic) {
@@ -48,6 +54,11 @@ public final class KeyVersions {
         return ids;
     }
 
+    /** Whether the schema alone does not determine the bytes of a stored key. */
+    public boolean areSeveral() {
+        return areSeveral;
+    }
+
     /**
      * The key as the latest version encodes it, or the stored key if that version cannot.
      *
@@ -57,14 +68,21 @@ public final class KeyVersions {
         if (ids.isEmpty()) {
             return key;
         }
-        boolean hasHeader =
-                record != null && LastHeader.of(record, SchemaHeader.nameBytes(true)) != null;
-        if (!hasHeader && RecordId.of(key, key.position(), key.limit()) == ids.getLast()) {
+        return identityWith(
+                record == null
+                        ? null
+                        : SchemaHeader.parse(LastHeader.of(record, SchemaHeader.nameBytes(true))),
+                key);
+    }
+
+    /** The same for a key with that header, if there is at least one version. */
+    public ByteBuffer identityWith(@Nullable SchemaHeader header, ByteBuffer key) {
+        if (header == null && RecordId.of(key, key.position(), key.limit()) == ids.getLast()) {
             return key;
         }
         var decoder = DataDecoder.ofKeys(schemas, topic);
         byte[] latest =
-                decoder.find(key, record, false)
+                decoder.findWith(header, key, false)
                         ? versions.toLatest(version(decoder.schema()), decoder.prefixed(key))
                         : ofText(key);
         return latest == null ? key : ByteBuffer.wrap(latest);
@@ -81,9 +99,9 @@ public final class KeyVersions {
         return new Version(known.id(), known.schema());
     }
 
-    /** See {@link KeySchemas#oldest}. */
-    byte[] oldest(byte[] given, Notation notation, byte[] latest) {
-        return versions.oldest(given, notation, latest);
+    /** Bytes with which the key is probably stored. The caller must verify them. */
+    public Stream<byte[]> guesses(byte[] key) {
+        return Stream.concat(Stream.of(key), versions.guesses(key));
     }
 
     /** The encodings that a key in a path may have, starting with the one for a new record. */

@@ -45,6 +45,11 @@ public interface KnownSchemas {
     /** The same of all versions that are not deleted, by their numbers. */
     Answer<SortedMap<Integer, KnownSchema>> versions(String subject);
 
+    /** Whether the subject has soft-deleted versions, which stored records may still use. */
+    default boolean hasDeletedVersions(String subject) {
+        return false;
+    }
+
     /**
      * Whether a subject has the schema with that id, also as a version that is deleted but may come
      * back. Brokers ask the same where a topic's settings say so.

@@ -1,6 +1,7 @@
 package io.taffrail.gateway.produce;
 
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -73,6 +74,17 @@ public final class AwaitedDeliveries implements Deliveries {
 
     public void await() throws InterruptedException {
         told.await();
+    }
+
+    /** Waits for a single record, and returns why it was not written, or null. */
+    @Nullable Rejected awaitFailure() {
+        try {
+            await();
+            return refusal(0);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new Rejected(Rejection.REQUEST_TIMED_OUT, "the write was interrupted: retry");
+        }
     }
 
     public int count() {

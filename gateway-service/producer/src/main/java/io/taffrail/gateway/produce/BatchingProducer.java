@@ -7,7 +7,10 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.PartitionWriter;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.produce.StableKeys.Write;
+import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.gateway.schema.StoredKeys;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
@@ -37,6 +40,7 @@ public final class BatchingProducer {
     private final RandomGenerator random;
     private final RecordForms forms;
     private final TopicDirectory topics;
+    private final StoredKeys storedKeys;
 
     private final ConcurrentHashMap<LaneKey, PartitionLane> lanes = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, StickyPartition> sticky = new ConcurrentHashMap<>();
@@ -52,12 +56,14 @@ public final class BatchingProducer {
             ClusterAdmin admin,
             KnownSchemas schemas,
             TopicDirectory topics,
+            StoredKeys storedKeys,
             ProducerLimits limits,
             Clock clock,
             Loop timers,
             RandomGenerator random) {
         this.forms = new RecordForms(schemas, topics::schemaNeeds, topics::isCompacted);
         this.topics = topics;
+        this.storedKeys = storedKeys;
         this.writer = writer;
         this.producerIds = new ProducerIds(admin::newProducerId);
         this.limits = limits;
@@ -91,18 +97,11 @@ public final class BatchingProducer {
         }
         // All records are in their batches before the first batch leaves.
         Set<PartitionLane> lanesUsed = new LinkedHashSet<>();
+        StableKeys keys = stableKeys(topic, form);
         long bytes = 0;
         for (int i = 0; i < records.size(); i++) {
-            PartitionLane lane =
-                    append(
-                            sender,
-                            topic,
-                            form,
-                            records.get(i),
-                            acks,
-                            recordBytesMax,
-                            sink,
-                            firstTag + i);
+            var stored = stored(sender, topic, form, keys, records.get(i), recordBytesMax);
+            PartitionLane lane = append(topic, stored, acks, recordBytesMax, sink, firstTag + i);
             bytes += records.get(i).weightBytes();
             if (lane != null) {
                 lanesUsed.add(lane);
@@ -136,7 +135,8 @@ public final class BatchingProducer {
             Acks acks,
             int recordBytesMax,
             Deliveries sink) {
-        PartitionLane lane = append(sender, topic, form, record, acks, recordBytesMax, sink, 0);
+        var stored = stored(sender, topic, form, stableKeys(topic, form), record, recordBytesMax);
+        PartitionLane lane = append(topic, stored, acks, recordBytesMax, sink, 0);
         sender.uses(QuotaKey.PRODUCER_BYTE_RATE, record.weightBytes());
         if (lane != null) {
             lane.kick();
@@ -160,16 +160,21 @@ public final class BatchingProducer {
         return forms.of(topic);
     }
 
+    /** For one batch, or null if the topic's keys need no lookup. */
+    public @Nullable StableKeys stableKeys(TopicImage topic, RecordForm form) {
+        KeyVersions versions = form.keyVersions();
+        return versions.areSeveral() ? new StableKeys(storedKeys, topic, versions) : null;
+    }
+
     /** The same record with the partition that it would go to now. */
-    public NewRecord placed(TopicImage topic, NewRecord record) {
-        // The partition follows from the key as it is stored. A record that does not fit is refused
-        // when it is sent.
-        NewRecord stored =
-                forms.of(topic) instanceof Answer.Given<RecordForm>(RecordForm form)
-                                && form.encode(record) instanceof Answer.Given<NewRecord>(var fits)
-                        ? fits
-                        : record;
-        return stored.withPartition(partitionOf(topic, stored, stored.weightBytes()));
+    public Answer<NewRecord> placed(TopicImage topic, NewRecord record) {
+        // The partition follows from the stored key. An invalid record is rejected when it is sent.
+        Answer<NewRecord> stored = Answer.of(record);
+        if (forms.of(topic) instanceof Answer.Given<RecordForm>(RecordForm form)
+                && form.encode(record) instanceof Answer.Given<NewRecord>(var encoded)) {
+            stored = resolve(stableKeys(topic, form), encoded).map(Write::record);
+        }
+        return stored.map(each -> each.withPartition(partitionOf(topic, each, each.weightBytes())));
     }
 
     /**
@@ -177,62 +182,91 @@ public final class BatchingProducer {
      * the topic does not take it.
      *
      * @param form of the topic
+     * @param keys see {@link #stableKeys}
      * @param recordBytesMax the topic's {@code max.message.bytes}
      */
     public Answer<NewRecord> admit(
             CallerAccess sender,
             TopicImage topic,
             RecordForm form,
+            @Nullable StableKeys keys,
             NewRecord record,
             int recordBytesMax) {
-        Answer<NewRecord> stored = stored(sender, topic, form, record, recordBytesMax);
-        if (!(stored instanceof Answer.Given<NewRecord>(NewRecord fits))) {
-            return stored;
-        }
-        int partition = partitionOf(topic, fits, fits.weightBytes());
-        return partition >= topic.partitions().size()
-                ? Answer.refused(noSuchPartition(topic, partition))
-                : Answer.of(fits.withPartition(partition));
+        return stored(sender, topic, form, keys, record, recordBytesMax)
+                .flatMap(Write::single)
+                .flatMap(fits -> {
+                    int partition = partitionOf(topic, fits, fits.weightBytes());
+                    return partition >= topic.partitions().size()
+                            ? Answer.refused(noSuchPartition(topic, partition))
+                            : Answer.of(fits.withPartition(partition));
+                });
     }
 
     /** The record as the topic stores it, or why it does not take it from that sender. */
-    private static Answer<NewRecord> stored(
+    private static Answer<Write> stored(
             CallerAccess sender,
             TopicImage topic,
             RecordForm form,
+            @Nullable StableKeys keys,
             NewRecord record,
             int recordBytesMax) {
         Rejected objection = form.objection(sender, record);
         if (objection != null) {
             return Answer.refused(objection);
         }
-        Answer<NewRecord> stored = form.encode(record);
-        if (stored instanceof Answer.Given<NewRecord>(NewRecord fits)) {
-            long bytes = fits.batchBytes();
-            return bytes > recordBytesMax
-                    ? Answer.refused(tooLarge(topic, bytes, recordBytesMax))
-                    : stored;
-        }
-        return stored;
+        Answer<Write> stored =
+                switch (form.encode(record)) {
+                    case Answer.Given<NewRecord>(NewRecord encoded) -> resolve(keys, encoded);
+                    case Answer.Refused<NewRecord>(Rejected why) -> Answer.refused(why);
+                };
+        long bytes = stored instanceof Answer.Given<Write>(var it) ? it.record().batchBytes() : 0;
+        return bytes > recordBytesMax
+                ? Answer.refused(tooLarge(topic, bytes, recordBytesMax))
+                : stored;
+    }
+
+    private static Answer<Write> resolve(@Nullable StableKeys keys, NewRecord encoded) {
+        return keys == null ? Answer.of(new Write(encoded, List.of())) : keys.resolve(encoded);
     }
 
     private @Nullable PartitionLane append(
-            CallerAccess sender,
             TopicImage topic,
-            RecordForm form,
-            NewRecord given,
+            Answer<Write> stored,
             Acks acks,
             int recordBytesMax,
             Deliveries sink,
             int tag) {
-        NewRecord record;
-        switch (stored(sender, topic, form, given, recordBytesMax)) {
-            case Answer.Given<NewRecord>(NewRecord fits) -> record = fits;
-            case Answer.Refused<NewRecord>(Rejected objection) -> {
-                sink.refused(tag, 1, objection);
+        Write write = orRefuse(stored, sink, tag, 1);
+        if (write == null) {
+            return null;
+        }
+        for (NewRecord tombstone : write.otherTombstones()) {
+            Rejected failure = writeNow(topic, tombstone, recordBytesMax);
+            if (failure != null) {
+                sink.refused(tag, 1, failure);
                 return null;
             }
         }
+        return append(topic, write.record(), acks, recordBytesMax, sink, tag);
+    }
+
+    /** Waits for the acknowledgement, and returns the failure or null. */
+    private @Nullable Rejected writeNow(TopicImage topic, NewRecord record, int recordBytesMax) {
+        var delivery = new AwaitedDeliveries(1);
+        PartitionLane lane = append(topic, record, Acks.ALL, recordBytesMax, delivery, 0);
+        if (lane != null) {
+            lane.kick();
+        }
+        return delivery.awaitFailure();
+    }
+
+    private @Nullable PartitionLane append(
+            TopicImage topic,
+            NewRecord record,
+            Acks acks,
+            int recordBytesMax,
+            Deliveries sink,
+            int tag) {
         // The broker would reject the whole batch, with the records of other senders.
         Rejected invalid = topics.objection(topic.name(), record, clock.nowMs());
         if (invalid != null) {

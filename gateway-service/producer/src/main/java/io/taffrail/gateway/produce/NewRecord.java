@@ -1,9 +1,15 @@
 package io.taffrail.gateway.produce;
 
+import io.taffrail.gateway.schema.DataEncoder;
 import io.taffrail.gateway.schema.DataOrigin;
+import io.taffrail.gateway.schema.StoredKeys.StoredKey;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.RecordHeader;
+import io.taffrail.schema.RecordId;
 import io.taffrail.schema.SchemaHeader;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +55,19 @@ public record NewRecord(
                 key, value, headers, partition, timestampMs, keyOrigin, DataOrigin.JSON);
     }
 
+    /** The same record, whose key or value is JSON's null instead of missing. */
+    NewRecord withJsonNull(boolean isKey) {
+        byte[] json = {'n', 'u', 'l', 'l'};
+        return new NewRecord(
+                isKey ? json : key,
+                isKey ? value : json,
+                headers,
+                partition,
+                timestampMs,
+                keyOrigin,
+                valueOrigin);
+    }
+
     /** The same record with an encoded key or value. */
     NewRecord withEncoded(boolean isKey, byte[] data, List<RecordHeader> newHeaders) {
         return isKey
@@ -70,6 +89,34 @@ public record NewRecord(
                         DataOrigin.UNSTATED);
     }
 
+    /** The same record with the bytes, the schema header and the partition of a stored key. */
+    public NewRecord withStoredKey(StoredKey stored) {
+        List<RecordHeader> all = new ArrayList<>(headers);
+        all.removeIf(each -> each.key().equals(SchemaHeader.name(true)));
+        if (stored.header() != null) {
+            all.add(new RecordHeader(SchemaHeader.name(true), stored.header()));
+        }
+        return withEncoded(true, stored.key(), all).withPartition(stored.partition());
+    }
+
+    /**
+     * The same record with a key or value that the encoder has produced. The schema id stays in the
+     * header if that names the same schema and message type. Otherwise it stays in the prefix.
+     */
+    public NewRecord withPrefixed(boolean isKey, byte[] data, DataEncoder encoder) {
+        SchemaHeader header = schemaHeader(isKey);
+        if (header != null && encoder.isNamedBy(header)) {
+            int length = header.indexes().remaining();
+            int start = RecordId.SIZE_BYTES + length;
+            if (start <= data.length
+                    && header.indexes()
+                            .equals(ByteBuffer.wrap(data, RecordId.SIZE_BYTES, length))) {
+                return withEncoded(isKey, Arrays.copyOfRange(data, start, data.length), headers);
+            }
+        }
+        return withEncoded(isKey, data, headersWithoutSchema(isKey));
+    }
+
     /** A schema id in a header would override the prefix that encoding adds. */
     List<RecordHeader> headersWithoutSchema(boolean isKey) {
         return schemaHeader(isKey) == null
@@ -81,9 +128,14 @@ public record NewRecord(
 
     /** The schema id in the headers for the key or the value, or null. */
     @Nullable SchemaHeader schemaHeader(boolean isKey) {
+        byte[] value = schemaHeaderValue(isKey);
+        return value == null ? null : SchemaHeader.parse(value);
+    }
+
+    byte @Nullable [] schemaHeaderValue(boolean isKey) {
         for (int i = headers.size() - 1; i >= 0; i--) {
             if (headers.get(i).key().equals(SchemaHeader.name(isKey))) {
-                return SchemaHeader.parse(headers.get(i).value());
+                return headers.get(i).value();
             }
         }
         return null;

@@ -12,8 +12,6 @@ import io.taffrail.schema.RecordId;
 import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.format.GivenData.Notation;
 import io.taffrail.schema.format.Misfit;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes a record that was read and is posted again with the schemas that it was read with. */
@@ -28,8 +26,11 @@ public record OriginalSchemas(KnownSchemas schemas, String topic) {
     NewRecord encode(NewRecord record, boolean isKey, @Nullable DataForm form) {
         byte[] data = isKey ? record.key() : record.value();
         DataOrigin origin = isKey ? record.keyOrigin() : record.valueOrigin();
-        if (data == null || origin.notation() == Notation.UNSTATED) {
+        if (origin.notation() == Notation.UNSTATED) {
             return record;
+        }
+        if (data == null) {
+            return isEncodedNull(origin) ? encode(record.withJsonNull(isKey), isKey, form) : record;
         }
         SchemaHeader header = record.schemaHeader(isKey);
         KnownSchema schema =
@@ -37,30 +38,29 @@ public record OriginalSchemas(KnownSchemas schemas, String topic) {
         if (schema == null) {
             return record;
         }
-        byte[] encoded;
+        var encoder = new DataEncoder(schemas, schema);
         try {
-            encoded = new DataEncoder(schemas, schema).encode(data, origin.notation());
+            return record.withPrefixed(isKey, encoder.encode(data, origin.notation()), encoder);
         } catch (Misfit e) {
             return record;
         }
-        if (header != null) {
-            int start = RecordId.SIZE_BYTES + header.indexes().remaining();
-            boolean hasSameIndexes =
-                    start <= encoded.length
-                            && header.indexes()
-                                    .equals(
-                                            ByteBuffer.wrap(
-                                                    encoded,
-                                                    RecordId.SIZE_BYTES,
-                                                    start - RecordId.SIZE_BYTES));
-            if (hasSameIndexes) {
-                return record.withEncoded(
-                        isKey,
-                        Arrays.copyOfRange(encoded, start, encoded.length),
-                        record.headers());
+    }
+
+    /**
+     * A tombstone is read without a schema id, so null with the id of a nullable schema is data.
+     */
+    private boolean isEncodedNull(DataOrigin origin) {
+        KnownSchema schema =
+                origin.schemaId() == RecordId.NONE ? null : schemas.byId(origin.schemaId());
+        byte[] json = {'n', 'u', 'l', 'l'};
+        try {
+            if (schema != null) {
+                schema.schema().codec().encode(json, 0, json.length, 0);
             }
+            return schema != null;
+        } catch (Misfit e) {
+            return false;
         }
-        return record.withEncoded(isKey, encoded, record.headersWithoutSchema(isKey));
     }
 
     private @Nullable KnownSchema schema(

@@ -3,6 +3,7 @@ package io.taffrail.gateway.produce;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.schema.DataForm;
+import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.schema.SchemaHeader;
@@ -18,23 +19,25 @@ import org.jspecify.annotations.Nullable;
  * @param values null for values without a schema
  * @param isDone whether the records have this form already
  * @param originals null to ignore the schemas that records name
+ * @param keyVersions of a compacted topic, or none if its stored keys are not to be looked up
  */
 public record RecordForm(
         @Nullable DataForm keys,
         @Nullable DataForm values,
         boolean isDone,
-        @Nullable OriginalSchemas originals) {
+        @Nullable OriginalSchemas originals,
+        KeyVersions keyVersions) {
 
     /** Of a topic that stores records as they come. */
     static final RecordForm PLAIN = new RecordForm(null, null, true);
 
     public RecordForm(@Nullable DataForm keys, @Nullable DataForm values, boolean isDone) {
-        this(keys, values, isDone, null);
+        this(keys, values, isDone, null, KeyVersions.NONE);
     }
 
     /** The same for a record whose key is in the log already, as it is there. */
     public RecordForm withStoredKey() {
-        return new RecordForm(null, values, isDone, originals);
+        return new RecordForm(null, values, isDone, originals, KeyVersions.NONE);
     }
 
     /** The same for records that {@link #encode} has made. */

@@ -9,7 +9,6 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.gateway.schema.OnlyEncoded;
 import io.taffrail.gateway.schema.SchemaNeed;
-import io.taffrail.gateway.schema.StableKeys;
 import io.taffrail.gateway.schema.TopicSubjects;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.Optional;
@@ -95,12 +94,9 @@ final class RecordForms {
         var originals = new OriginalSchemas(schemas, topic);
         return (isTable ? KeyVersions.of(schemas, topic) : Answer.of(KeyVersions.NONE))
                 .map(versions -> {
-                    DataForm latest = form(ofKeys, now.ofKeys(), subjects.key());
-                    DataForm keys =
-                            latest != null && versions.ids().size() > 1
-                                    ? new StableKeys(versions, latest)
-                                    : latest;
-                    return new RecordForm(keys, values, keys == null && values == null, originals);
+                    DataForm keys = form(ofKeys, now.ofKeys(), subjects.key());
+                    boolean isPlain = keys == null && values == null;
+                    return new RecordForm(keys, values, isPlain, originals, versions);
                 });
     }
 

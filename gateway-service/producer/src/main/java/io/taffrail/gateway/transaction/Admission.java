@@ -6,6 +6,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordForm;
+import io.taffrail.gateway.produce.StableKeys;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
@@ -34,7 +35,7 @@ public final class Admission {
     public static final int RECORDS_MAX = 10_000;
 
     /** A topic, and how its records are written. */
-    private record Target(TopicImage topic, RecordForm form) {}
+    private record Target(TopicImage topic, RecordForm form, @Nullable StableKeys keys) {}
 
     private final TopicDirectory topics;
     private final BatchingProducer producer;
@@ -59,7 +60,7 @@ public final class Admission {
     /** The same with a form that the caller has chosen. */
     public Answer<AtomicWrite> admit(
             CallerAccess caller, TopicImage topic, RecordForm form, List<NewRecord> records) {
-        var target = new Target(topic, form);
+        var target = new Target(topic, form, producer.stableKeys(topic, form));
         List<TopicRecord> placed = new ArrayList<>();
         for (NewRecord record : records) {
             switch (place(caller, target, record)) {
@@ -107,7 +108,8 @@ public final class Admission {
     private Answer<Target> target(String name, CallerAccess caller) {
         return switch (topics.findOrCreate(name, caller)) {
             case Answer.Given<TopicImage>(TopicImage topic) ->
-                    producer.form(topic).map(form -> new Target(topic, form));
+                    producer.form(topic)
+                            .map(form -> new Target(topic, form, producer.stableKeys(topic, form)));
             case Answer.Refused<TopicImage>(Rejected why) -> Answer.refused(why);
         };
     }
@@ -190,6 +192,7 @@ public final class Admission {
                                 caller,
                                 topic,
                                 target.form(),
+                                target.keys(),
                                 record,
                                 topics.recordBytesMax(topic.name()))
                         .map(placed -> new TopicRecord(topic.name(), placed));

@@ -69,26 +69,20 @@ record ProxySchemas(@Nullable Chosen keys, @Nullable Chosen values) {
      * @param index its number in the request, from 0
      */
     NewRecord encode(NewRecord record, int index) {
-        return new NewRecord(
-                encode(record.key(), keys, "key", NO_KEY_SCHEMA, index),
-                encode(record.value(), values, "value", NO_VALUE_SCHEMA, index),
-                record.headers(),
-                record.partition(),
-                record.timestampMs());
+        NewRecord keyed = encode(record, true, keys, index);
+        return encode(keyed, false, values, index);
     }
 
-    private static byte @Nullable [] encode(
-            byte @Nullable [] json,
-            @Nullable Chosen schema,
-            String what,
-            int codeWithoutSchema,
-            int index) {
+    private static NewRecord encode(
+            NewRecord record, boolean isKey, @Nullable Chosen schema, int index) {
+        byte[] json = isKey ? record.key() : record.value();
         if (json == null) {
-            return null;
+            return record;
         }
+        String what = isKey ? "key" : "value";
         if (schema == null) {
             throw refused(
-                    codeWithoutSchema,
+                    isKey ? NO_KEY_SCHEMA : NO_VALUE_SCHEMA,
                     "record "
                             + index
                             + " has a "
@@ -100,7 +94,7 @@ record ProxySchemas(@Nullable Chosen keys, @Nullable Chosen values) {
                             + "_schema_id");
         }
         try {
-            return schema.encoder().ofJson(json);
+            return record.withPrefixed(isKey, schema.encoder().ofJson(json), schema.encoder());
         } catch (Misfit e) {
             throw refused(MISFIT, "record " + index + ": the " + what + " " + e.getMessage());
         }

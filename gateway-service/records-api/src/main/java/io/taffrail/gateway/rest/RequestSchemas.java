@@ -187,7 +187,7 @@ public final class RequestSchemas {
         };
     }
 
-    /** The rights to a subject are those to its topic. */
+    /** A subject has the permissions of its topic. */
     private void require(Operation operation, String subject) {
         String owner = TopicSubjects.topicOf(subject);
         Rejected objection =

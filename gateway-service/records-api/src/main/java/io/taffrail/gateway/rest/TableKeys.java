@@ -10,12 +10,16 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.gateway.schema.StoredKeys.StoredKey;
 import io.taffrail.gateway.table.KeyLookup;
 import io.taffrail.gateway.table.TableKey;
 import io.taffrail.gateway.table.TableReader;
+import io.taffrail.gateway.table.TableRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * The key in a table's path.
@@ -70,6 +74,15 @@ record TableKeys(String text, byte[] plain, TableKey stored) {
     /** The records of the one key that the path means. Blocks. */
     Answer<KeyLookup> find(TableReader reader, List<TopicPartition> partitions) {
         return reader.find(partitions, stored, Map.of()).join();
+    }
+
+    /** Where else the key is stored than in its latest record. Blocks. */
+    Stream<StoredKey> others(TableReader reader, UUID topicId, KeyLookup found) {
+        TableRecord latest = found.latest();
+        byte[] key = latest == null ? stored.forms().getFirst() : latest.candidate();
+        return Stream.concat(
+                found.records().stream().skip(1).map(TableRecord::storedKey),
+                ReadEndpoint.orProblem(reader.superseded(topicId, found, key)).stream());
     }
 
     Problem absence(String topic) {

@@ -39,6 +39,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,12 +105,7 @@ final class TableWrites {
         call.require(Operation.WRITE, ResourceKind.TOPIC, name);
         Preconditions conditions = Preconditions.of(call);
         if (!conditions.areNone()) {
-            if (RequestKey.isIn(call)) {
-                throw new ProblemException(
-                        Problem.badRequest(
-                                "Idempotency-Key cannot be combined with If-Match or If-None-Match: omit it, and read the"
-                                        + " key if a retry returns 412"));
-            }
+            TableWriteOptions.requireNoIdempotencyKey(call);
             // The response reveals the present record.
             call.require(Operation.READ, ResourceKind.TOPIC, name);
         }
@@ -117,22 +113,7 @@ final class TableWrites {
         if (overQuota != null) {
             throw new ProblemException(Problem.of(overQuota));
         }
-        SubscribeQuery.refuse(
-                call, "a table write always goes to the key's partition, with acks=all", "acks");
-        SubscribeQuery.refuse(
-                call,
-                "a write is always compared with committed records: omit the parameter",
-                "isolation");
-        ProduceRequest options = ProduceRequest.of(call);
-        if (options.key() != null || options.partition() != NewRecord.ANY_PARTITION) {
-            throw new ProblemException(
-                    Problem.badRequest(
-                            "the path specifies the key, which determines the partition: omit Kafka-Key and Kafka-Partition"));
-        }
-        if ("true".equalsIgnoreCase(call.header("Kafka-Tombstone"))) {
-            throw new ProblemException(
-                    Problem.badRequest("Kafka-Tombstone has no effect here: use DELETE"));
-        }
+        ProduceRequest options = TableWriteOptions.of(call);
         TopicImage topic = ReadEndpoint.orProblem(topics.find(name, caller));
         RecordForm form = ReadEndpoint.orProblem(producer.form(topic));
         if (form.keys() != null && SubscribeQuery.format(call, "key_format").isNumber()) {
@@ -216,21 +197,36 @@ final class TableWrites {
             if (once != null) {
                 runOnce(once, value);
             } else if (conditions.areNone()) {
-                KeyLookup found = lookUp(value);
+                KeyLookup found = find(value);
+                if (value == null && found != null && found.latest() == null) {
+                    // Completes a deletion that has left out some encodings of the key.
+                    writeAll(otherTombstones(found));
+                    throw new ProblemException(key.absence(topic.name()));
+                }
                 finish(found, value, write(record(found == null ? null : found.latest(), value)));
             } else {
                 runIf(value);
             }
         }
 
-        /** The key's records, or null for a PUT that does without a large table. */
+        /** Like {@link #find}, but the key of a deletion must exist. */
         private @Nullable KeyLookup lookUp(byte @Nullable [] value) {
-            boolean isOptional = value != null && !key.stored().isAmbiguous();
+            KeyLookup found = find(value);
+            if (value == null && found != null && found.latest() == null) {
+                throw new ProblemException(key.absence(topic.name()));
+            }
+            return found;
+        }
+
+        /** The key's records, or null for a PUT that does without a large table. */
+        private @Nullable KeyLookup find(byte @Nullable [] value) {
+            boolean mayBeBlind = value != null && !form.keyVersions().areSeveral();
+            boolean isOptional = mayBeBlind && !key.stored().isAmbiguous();
             if (isOptional && reader.isUnavailable(topic.name()).join()) {
                 return null;
             }
             Answer<KeyLookup> answer = key.find(reader, partitions);
-            if (value != null
+            if (mayBeBlind
                     && answer instanceof Answer.Refused<KeyLookup>(Rejected why)
                     && reader.isUnavailable(topic.name()).join()) {
                 if (isOptional) {
@@ -240,11 +236,7 @@ final class TableWrites {
                         ". A PUT needs no table if key_format specifies the key's encoding: string, int, long or base64";
                 answer = Answer.refused(why.reason(), why.message() + remedy);
             }
-            KeyLookup found = ReadEndpoint.orProblem(answer);
-            if (value == null && found.latest() == null) {
-                throw new ProblemException(key.absence(topic.name()));
-            }
-            return found;
+            return ReadEndpoint.orProblem(answer);
         }
 
         /** Always 200, since a retry cannot tell whether the first request created the key. */
@@ -262,12 +254,26 @@ final class TableWrites {
             written.respond(call, topic, 200, value != null);
         }
 
-        /** The new record, or a tombstone for each partition that has the key. */
+        /** The new record, or all tombstones that delete the key. */
         private List<NewRecord> records(byte @Nullable [] value) {
             KeyLookup found = lookUp(value);
+            NewRecord first = record(found == null ? null : found.latest(), value);
             return found == null || value != null
-                    ? List.of(record(found == null ? null : found.latest(), value))
-                    : found.records().stream().map(each -> record(each, null)).toList();
+                    ? List.of(first)
+                    : Stream.concat(Stream.of(first), otherTombstones(found).stream()).toList();
+        }
+
+        /** Without them, the record of another partition or encoding would become the latest. */
+        private List<NewRecord> otherTombstones(KeyLookup found) {
+            return key.others(reader, topic.id(), found)
+                    .map(newRecord(null)::withStoredKey)
+                    .toList();
+        }
+
+        private void writeAll(List<NewRecord> records) throws InterruptedException {
+            for (NewRecord record : records) {
+                write(record);
+            }
         }
 
         private void runIf(byte @Nullable [] value) throws IOException, InterruptedException {
@@ -340,17 +346,20 @@ final class TableWrites {
             return ReadEndpoint.orProblem(encode(latest, value));
         }
 
+        private NewRecord newRecord(byte @Nullable [] value) {
+            long timestampMs = Objects.requireNonNullElseGet(options.timestampMs(), clock::nowMs);
+            int partition = key.stored().partitionAfter(null, partitions.size());
+            return new NewRecord(
+                    key.stored().bytesAfter(null),
+                    value,
+                    options.headers(),
+                    partition,
+                    timestampMs);
+        }
+
         private Answer<NewRecord> encode(@Nullable TableRecord latest, byte @Nullable [] value) {
-            Long timestampMs = options.timestampMs();
-            var record =
-                    new NewRecord(
-                            key.stored().bytesAfter(latest),
-                            value,
-                            latest == null
-                                    ? options.headers()
-                                    : latest.headersAfter(options.headers()),
-                            key.stored().partitionAfter(latest, partitions.size()),
-                            timestampMs == null ? clock.nowMs() : timestampMs);
+            NewRecord record = newRecord(value);
+            record = latest == null ? record : record.withStoredKey(latest.storedKey());
             // Another form of the key would be another key.
             RecordForm now = latest == null ? form : form.withStoredKey();
             return now.encode(
@@ -380,10 +389,7 @@ final class TableWrites {
         private void finish(@Nullable KeyLookup found, byte @Nullable [] value, TableWrite written)
                 throws IOException, InterruptedException {
             if (value == null && found != null) {
-                // Otherwise the key would have the record of another partition now.
-                for (TableRecord other : found.records().subList(1, found.records().size())) {
-                    write(record(other, null));
-                }
+                writeAll(otherTombstones(found));
             }
             recordsIn.accept(1);
             boolean isNew = value != null && found != null && found.latest() == null;

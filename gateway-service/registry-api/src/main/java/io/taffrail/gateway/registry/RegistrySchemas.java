@@ -101,6 +101,14 @@ public final class RegistrySchemas implements KnownSchemas {
     }
 
     @Override
+    public boolean hasDeletedVersions(String subject) {
+        return answer(() ->
+                        registry.known().versions(subject).values().stream()
+                                .anyMatch(each -> each.isDeleted()))
+                .fold(isFound -> isFound, _ -> true);
+    }
+
+    @Override
     public boolean isOf(String subject, int id) {
         try {
             // A version that is not there may have been registered just now.

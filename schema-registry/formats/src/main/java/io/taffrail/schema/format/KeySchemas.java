@@ -7,11 +7,11 @@ import io.taffrail.schema.format.RecordCodec.Unions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions of a key schema. Partitioning and compaction compare bytes, which include the schema
- * id, so a new version must not change the bytes of an existing key. Immutable.
+ * The versions of a key schema, each of which stores the same key as different bytes. Immutable.
  *
  * @param versions oldest first, and not empty
  */
@@ -50,44 +50,58 @@ public record KeySchemas(List<Version> versions) {
      * A key that was stored with that schema, as the latest version encodes it; null if it cannot.
      */
     public byte @Nullable [] toLatest(Version writer, byte[] key) {
-        Version latest = versions.getLast();
+        return convert(writer, versions.getLast(), key);
+    }
+
+    private static byte @Nullable [] convert(Version writer, Version reader, byte[] key) {
         byte[] json = writer.decode(key);
-        byte[] converted = json == null ? null : latest.encode(json, Notation.JSON);
-        if (json == null || converted != null || !mayRename(writer.schema(), latest.schema())) {
-            return converted;
+        if (json == null) {
+            return null;
         }
-        // Renaming a field changes the JSON, but not the bytes.
-        byte[] same = latest.relabel(key);
-        byte[] renamed = latest.decode(same);
-        return renamed != null && Arrays.equals(latest.encode(renamed, Notation.JSON), same)
+        if (writer.schema() instanceof AvroSchema from
+                && reader.schema() instanceof AvroSchema to) {
+            byte[] resolved =
+                    AvroResolution.convert(from.schema(), to.schema(), key, RecordId.SIZE_BYTES);
+            if (resolved != null) {
+                return reader.relabel(resolved);
+            }
+        }
+        byte[] byName = reader.encode(json, Notation.JSON);
+        byte[] byNumber = byFieldNumber(writer, reader, key);
+        // Another message index means that the file's messages were reordered.
+        return byNumber == null
+                        || byName != null && byName[RecordId.SIZE_BYTES] != key[RecordId.SIZE_BYTES]
+                ? byName
+                : byNumber;
+    }
+
+    /** Protobuf identifies fields by number, so compatible versions have the same bytes. */
+    private static byte @Nullable [] byFieldNumber(Version writer, Version reader, byte[] key) {
+        if (writer.schema().type() != SchemaType.PROTOBUF
+                || reader.schema().type() != SchemaType.PROTOBUF) {
+            return null;
+        }
+        byte[] same = reader.relabel(key);
+        byte[] json = reader.decode(same);
+        return json != null && Arrays.equals(reader.encode(json, Notation.JSON), same)
                 ? same
                 : null;
     }
 
-    /** Protobuf identifies fields by number, and Avro by name unless it has aliases. */
-    private static boolean mayRename(ParsedSchema writer, ParsedSchema latest) {
-        return writer.type() == latest.type()
-                && (latest.type() == SchemaType.PROTOBUF || latest.text().contains("\"aliases\""));
-    }
-
-    /**
-     * The key with the oldest version that can represent it.
-     *
-     * @param latest the given key as the latest version encodes it
-     */
-    public byte[] oldest(byte[] given, Notation notation, byte[] latest) {
-        for (Version version : versions.subList(0, versions.size() - 1)) {
-            for (byte[] older :
-                    Arrays.asList(version.relabel(latest), version.encode(given, notation))) {
-                if (older != null && Arrays.equals(toLatest(version, older), latest)) {
-                    return older;
-                }
-            }
+    /** Bytes that older versions probably have for a key. The caller must verify them. */
+    public Stream<byte[]> guesses(byte[] latest) {
+        Version writer = versions.getLast();
+        if (RecordId.of(latest, 0, latest.length) != writer.id()) {
+            return Stream.empty();
         }
-        return latest;
+        List<Version> older = versions.subList(0, versions.size() - 1);
+        return Stream.concat(
+                older.stream().map(version -> version.relabel(latest)),
+                older.stream()
+                        .flatMap(version -> Stream.ofNullable(convert(writer, version, latest))));
     }
 
-    /** The encodings that a key may have, starting with the one for a new record. */
+    /** The key with each version that it matches, the newest first. */
     public List<byte[]> forms(byte[] given) {
         List<byte[]> forms = new ArrayList<>();
         for (Version version : versions.reversed()) {
@@ -95,12 +109,6 @@ public record KeySchemas(List<Version> versions) {
             if (form != null) {
                 forms.add(form);
             }
-        }
-        byte[] latest = versions.getLast().encode(given, Notation.UNSTATED);
-        if (latest != null) {
-            byte[] oldest = oldest(given, Notation.UNSTATED, latest);
-            forms.removeIf(form -> Arrays.equals(form, oldest));
-            forms.addFirst(oldest);
         }
         return forms;
     }

@@ -59,7 +59,16 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
     }
 
     /** A key or a value: {@code data} in the format that {@code type} names. */
-    private record Data(DataType type, byte @Nullable [] bytes) {}
+    private record Data(DataType type, byte @Nullable [] bytes) {
+
+        /** Makes the encoded data agree with a schema id in the record's headers. */
+        NewRecord into(NewRecord record, boolean isKey) {
+            Chosen schema = type.schema();
+            return schema == null || bytes == null
+                    ? record
+                    : record.withPrefixed(isKey, bytes, schema.encoder());
+        }
+    }
 
     /**
      * @param object one JSON object, as {@link JsonObject#isObject} says
@@ -98,13 +107,16 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
                             + " {\"value\":{\"type\":\"JSON\",\"data\":..}}, or \"value\":null"
                             + " for a tombstone.");
         }
-        return new RecordBody(
+        var record =
                 new NewRecord(
                         key == null ? null : key.bytes(),
                         value == null ? null : value.bytes(),
                         headers,
                         partition,
-                        timestampMs),
+                        timestampMs);
+        record = key == null ? record : key.into(record, true);
+        return new RecordBody(
+                value == null ? record : value.into(record, false),
                 key == null ? null : key.type(),
                 value == null ? null : value.type());
     }

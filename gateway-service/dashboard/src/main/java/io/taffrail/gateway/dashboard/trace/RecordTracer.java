@@ -7,6 +7,7 @@ import io.taffrail.gateway.link.BrokerProbe;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.TopicDirectory;
+import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
@@ -84,7 +85,13 @@ public final class RecordTracer {
                     Rejection.INVALID_RECORD,
                     "topic " + topic.name() + " is compacted and the record has no key: add one");
         }
-        NewRecord placed = producer.placed(topic, record);
+        NewRecord placed;
+        switch (producer.placed(topic, record)) {
+            case Answer.Given<NewRecord>(NewRecord found) -> placed = found;
+            case Answer.Refused<NewRecord>(Rejected why) -> {
+                return Answer.refused(why);
+            }
+        }
         if (placed.partition() >= topic.partitions().size()) {
             return Answer.refused(
                     Rejection.UNKNOWN_TOPIC_OR_PARTITION,
