@@ -63,7 +63,7 @@ class SchemaColumnsTest {
 
         assertThat(
                         lines(
-                                "SELECT l[1], l[1] = struct_pack(eur, day, clock, paid, tick, id, rate) FROM t"))
+                                "SELECT l[-1], l[-1] = struct_pack(eur, day, clock, paid, tick, id, rate) FROM t"))
                 .containsExactly("[{" + values.replace("789Z", "789") + "},true]");
     }
 
@@ -163,6 +163,70 @@ class SchemaColumnsTest {
     }
 
     @Test
+    void conversionsOfATimeReadItsStoredNumber() throws Exception {
+        avro(field("paid", logical("long", "timestamp-millis")));
+        put("{'paid':1700000000000}");
+
+        assertThat(lines("SELECT paid::BIGINT, year(paid), paid::DATE FROM t"))
+                .containsExactly("[1700000000000,2023,'2023-11-14']");
+        assertThat(lines("SELECT epoch_ms(paid)::DATE FROM t"))
+                .startsWith("['2023-11-14']")
+                .hasSize(2);
+    }
+
+    @Test
+    void aCastToJsonLeavesOtherPathsResolved() throws Exception {
+        avro(field("o", record("In", field("a", "'int'"))));
+        put("{'o':{'a':1}}");
+        avro(
+                field(
+                        "o",
+                        record(
+                                "In",
+                                "{'name':'b','aliases':['a'],'type':'int'}",
+                                "{'name':'z','type':'int','default':5}")));
+
+        assertThat(lines("SELECT o.b, o.z, o::JSON FROM t")).containsExactly("[1,5,{'a':1}]");
+    }
+
+    @Test
+    void renamedBranchesAndRemovedSymbolsAreResolved() throws Exception {
+        String credit = record("Credit", field("c", "'string'"));
+        avro(
+                field("u", "[" + record("Debit", field("d", "'string'")) + "," + credit + "]"),
+                field("e", "{'type':'enum','name':'E','symbols':['A','C']}"),
+                field("n", "['int','E']"));
+        put("{'u':{'d':'q'},'e':'C','n':'C'}", "{'u':{'c':'r'},'e':'A','n':'A'}");
+        String charge =
+                "{'type':'record','name':'Charge','aliases':['Debit'],'fields':["
+                        + "{'name':'dd','aliases':['d'],'type':'string'},{'name':'k','type':'int','default':3}]}";
+        avro(
+                field("u", "[" + charge + "," + credit + "]"),
+                field("e", "{'type':'enum','name':'E','symbols':['A','OTHER'],'default':'OTHER'}"),
+                field("n", "['int','E']"));
+
+        assertThat(lines("SELECT u._type, u.dd, u.k FROM t ORDER BY 1"))
+                .containsExactly("['Charge','q',3]", "['Credit',null,null]");
+        assertThat(lines("SELECT e FROM t ORDER BY 1")).containsExactly("['A']", "['OTHER']");
+        assertThat(lines("SELECT n FROM t ORDER BY 1")).startsWith("['A']", "['OTHER']");
+    }
+
+    @Test
+    void protobufEnumsAreResolvedByNumberAndFieldsHaveBothNames() throws Exception {
+        String sale =
+                "message Sale { S state = 1; In o = 2; int64 sale_id = 3; enum S { NEW = 0; %s = 1; } message In { int64 user_id = 1; } }";
+        proto(sale.formatted("PAID"));
+        put("{'state':'PAID','o':{'user_id':5},'sale_id':7}");
+        proto(sale.formatted("SETTLED"));
+        put("{'state':'SETTLED'}");
+
+        assertThat(lines("SELECT state, count(*) FROM t GROUP BY 1"))
+                .containsExactly("['SETTLED',2]");
+        assertThat(lines("SELECT max(o.user_id), max(o.userId), max(sale_id), max(saleId) FROM t"))
+                .containsExactly("[5,5,7,7]");
+    }
+
+    @Test
     void valuesBeyondTheEnginesRangeAreReported() throws Exception {
         avro(field("paid", logical("long", "timestamp-millis")), field("wide", decimal(50, 2)));
         put("{'paid':9223372036854775807,'wide':1e45}", "{'paid':-62198755200000,'wide':0.10}");
@@ -227,7 +291,7 @@ class SchemaColumnsTest {
 
         assertThat(
                         lines(
-                                "SELECT max(cents), max(id), min(rate), max(paid), min(took), sum(tip), max(sums[10]), max(items[1].n) FROM t"))
+                                "SELECT max(cents), max(id), min(rate), max(paid), min(took), sum(tip), max(sums[10]), max(items[-1].n) FROM t"))
                 .containsExactly(
                         "[10000,18446744073709551615,'-Infinity','2026-01-31T10:00:00Z','-00:00:09.5',5,7,10]");
     }

@@ -7,11 +7,12 @@ import org.duckdb.DuckDBColumnType;
 /**
  * A column of a topic, and where in a record its values are.
  *
+ * @param suffix of the name in SQL; empty unless this is one of the {@link ColumnCopies}
  * @param warnings for a statement that reads the column
  */
-record Column(String name, ValueType type, Place place, List<String> warnings) {
+record Column(String name, String suffix, ValueType type, Place place, List<String> warnings) {
 
-    static final Column COUNTED = new Column("", ValueType.LONG, Place.NOWHERE, List.of());
+    static final Column COUNTED = new Column("", "", ValueType.LONG, Place.NOWHERE, List.of());
 
     enum Place {
         PARTITION,
@@ -44,7 +45,7 @@ record Column(String name, ValueType type, Place place, List<String> warnings) {
 
     /** How the view of the topic takes it from the table function. */
     String expression() {
-        String quoted = Names.quoted(name);
+        String quoted = Names.quoted(name + suffix);
         if (vectorType() != DuckDBColumnType.VARCHAR || type.equals(ValueType.TEXT)) {
             return quoted;
         }

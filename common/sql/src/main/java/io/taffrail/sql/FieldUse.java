@@ -1,14 +1,14 @@
 package io.taffrail.sql;
 
+import io.taffrail.sql.Reference.Way;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -20,62 +20,33 @@ final class FieldUse {
     /** The step from a list to its elements. */
     static final String ELEMENT = "[*]";
 
-    /** The functions whose first argument is a JSON document. */
-    private static final Pattern JSON_FUNCTION =
-            Pattern.compile(
-                    "->>?|json|from_json(_strict)?|json_(array_length|contains|each|exists|extract\\w*|keys"
-                            + "|merge_patch|pretty|structure|transform(_strict)?|tree|type|valid|value)");
-
-    private static final Set<String> COMPARING =
-            Set.of("min", "max", "median", "greatest", "least");
-
-    private static final Set<String> TEXT_TYPES = Set.of("varchar", "text", "string");
-
-    private enum Way {
-        /** A result column, which can have any type. */
-        SHOWN,
-        JSON,
-        /** Cast to text, which for an object or array is its JSON. */
-        TEXT,
-        TYPED,
-        /** Typed, and compared or sorted without a cast. */
-        COMPARED
-    }
-
     private final String name;
     private final Map<String, FieldUse> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Set<Way> ways = EnumSet.noneOf(Way.class);
     private boolean isNamed;
-    private boolean isJson;
-    private boolean isText;
-    private boolean isTyped;
-    private boolean isCompared;
     private boolean isIndexedFromZero;
+    private boolean isIndexedFromStart;
+    private @Nullable FieldUse merged;
 
     private FieldUse(String name) {
         this.name = name;
     }
 
-    static FieldUse of(JsonNode statement) {
-        Set<String> tables = new HashSet<>();
-        StatementParser.objects(statement)
-                .filter(node -> !node.has("class"))
-                .forEach(table -> {
-                    tables.add(lowerCase(table.path("alias")));
-                    tables.add(lowerCase(table.path("table_name")));
-                });
+    static FieldUse of(List<Reference> references) {
         var row = new FieldUse("");
-        var walk = new Walk(row, tables);
-        statement
-                .path("statements")
-                .path(0)
-                .path("node")
-                .forEachEntry((part, node) -> {
-                    if (part.equals("select_list")) {
-                        node.forEach(each -> walk.visit(each, Way.SHOWN));
-                    } else {
-                        walk.visit(node, Way.TYPED);
-                    }
-                });
+        for (Reference reference : references) {
+            FieldUse use = row;
+            for (int i = 0; i < reference.path().size(); i++) {
+                String step = reference.path().get(i);
+                if (step.equals(ELEMENT)) {
+                    JsonNode index = reference.indexes().get(i).path("value").path("value");
+                    use.isIndexedFromZero |= index.asLong(1) == 0;
+                    use.isIndexedFromStart |= index.asLong(1) > 0;
+                }
+                use = use.add(step);
+            }
+            use.ways.add(reference.way());
+        }
         return row;
     }
 
@@ -99,22 +70,41 @@ final class FieldUse {
         return fields.values();
     }
 
+    /** The uses of all fields together, for the values of a map. */
+    FieldUse mergedFields() {
+        if (merged == null) {
+            merged = new FieldUse("*");
+            fields.values().forEach(merged::absorb);
+        }
+        return merged;
+    }
+
+    private void absorb(FieldUse other) {
+        isNamed = true;
+        ways.addAll(other.ways);
+        isIndexedFromZero |= other.isIndexedFromZero;
+        isIndexedFromStart |= other.isIndexedFromStart;
+        other.fields.forEach((step, field) -> add(step).absorb(field));
+    }
+
     boolean isNamed() {
         return isNamed;
     }
 
-    /** Whether only JSON operators and functions compute with it. */
-    boolean isOnlyJson() {
-        return isJson && !isTyped;
+    boolean is(Way way) {
+        return ways.contains(way);
     }
 
-    /** Whether it is cast to text, and nothing else needs its type. */
-    boolean isOnlyText() {
-        return isText && !isTyped;
-    }
-
+    /** Whether the statement computes with the field itself, without a cast. */
     boolean isTyped() {
-        return isTyped;
+        return is(Way.TYPED) || is(Way.COMPARED);
+    }
+
+    /** Whether the statement computes with the field or one below it, without a cast. */
+    boolean needsType() {
+        return isTyped()
+                || is(Way.PASSED)
+                || fields.values().stream().anyMatch(FieldUse::needsType);
     }
 
     /** The paths to the fields below that are compared or sorted without a cast. */
@@ -122,7 +112,7 @@ final class FieldUse {
         return fields.values().stream()
                 .flatMap(field -> {
                     String below = path(path, field.name);
-                    return field.isCompared ? Stream.of(below) : field.comparedFields(below);
+                    return field.is(Way.COMPARED) ? Stream.of(below) : field.comparedFields(below);
                 });
     }
 
@@ -131,92 +121,14 @@ final class FieldUse {
         return isIndexedFromZero;
     }
 
-    private FieldUse add(String field, Way way) {
+    /** Whether an index may be positive, and so differs between a list and a JSON array. */
+    boolean isIndexedFromStart() {
+        return isIndexedFromStart;
+    }
+
+    private FieldUse add(String field) {
         FieldUse use = fields.computeIfAbsent(field, FieldUse::new);
         use.isNamed = true;
-        isTyped |= way == Way.TEXT;
-        use.isTyped |= way == Way.TYPED || way == Way.COMPARED;
         return use;
-    }
-
-    private static String lowerCase(JsonNode text) {
-        return text.asString("").toLowerCase(Locale.ROOT);
-    }
-
-    /**
-     * @param tables the names that can qualify a column, in lower case
-     */
-    private record Walk(FieldUse row, Set<String> tables) {
-
-        void visit(JsonNode node, Way way) {
-            FieldUse use = reach(node, way);
-            use.isJson |= way == Way.JSON;
-            use.isText |= way == Way.TEXT;
-            use.isCompared |= way == Way.COMPARED;
-        }
-
-        /** The use that an expression is a path to; a detached one if it is not a path. */
-        private FieldUse reach(JsonNode node, Way way) {
-            return switch (node.path("type").asString("")) {
-                case "COLUMN_REF" -> column(node.path("column_names"), way);
-                case "STRUCT_EXTRACT", "ARRAY_EXTRACT" -> step(node.path("children"), way);
-                default -> {
-                    visitParts(node);
-                    yield new FieldUse("");
-                }
-            };
-        }
-
-        private FieldUse column(JsonNode names, Way way) {
-            boolean isQualified = names.size() > 1 && tables.contains(lowerCase(names.path(0)));
-            FieldUse use = row;
-            for (int i = isQualified ? 1 : 0; i < names.size(); i++) {
-                use = use.add(names.path(i).asString(""), way);
-            }
-            return use;
-        }
-
-        private FieldUse step(JsonNode operands, Way way) {
-            visit(operands.path(1), Way.TYPED);
-            JsonNode index = operands.path(1).path("value").path("value");
-            FieldUse use = reach(operands.path(0), way);
-            use.isIndexedFromZero |= index.isIntegralNumber() && index.asLong(-1) == 0;
-            return use.add(index.isString() ? index.asString() : ELEMENT, way);
-        }
-
-        private void visitParts(JsonNode node) {
-            JsonNode document = document(node);
-            boolean isTextCast =
-                    lowerCase(node.path("cast_type").path("id")).equals("varchar")
-                            || TEXT_TYPES.contains(
-                                    lowerCase(
-                                            node.path("cast_type").path("type_info").path("name")));
-            Way way = isTextCast ? Way.TEXT : compares(node) ? Way.COMPARED : Way.TYPED;
-            for (JsonNode part : node) {
-                for (JsonNode each : part.isArray() ? part : List.of(part)) {
-                    @SuppressWarnings("ReferenceEquality") // Another argument may be equal to it.
-                    boolean isDocument = each == document;
-                    visit(each, isDocument ? Way.JSON : way);
-                }
-            }
-        }
-
-        private static boolean compares(JsonNode node) {
-            return node.path("type").asString("").startsWith("COMPARE_")
-                    || node.has("null_order")
-                    || COMPARING.contains(lowerCase(node.path("function_name")));
-        }
-
-        /** The operand that an expression treats as JSON, or a missing node. */
-        private static JsonNode document(JsonNode node) {
-            if (JSON_FUNCTION.matcher(lowerCase(node.path("function_name"))).matches()) {
-                return node.path("children").path(0);
-            }
-            if (lowerCase(node.path("cast_type").path("type_info").path("name")).equals("json")) {
-                return node.path("child");
-            }
-            // The parser reads the operator -> as a lambda.
-            return node.path("lhs");
-        }
     }
 }

@@ -41,22 +41,32 @@ final class FieldWriter {
     private final Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final boolean[] isWritten;
 
+    /** Of a scan's writers, only the first counts records. */
+    private final boolean isFirst;
+
     /** Of the last record, since records that follow each other mostly have the same schema. */
     private @Nullable String description;
 
     private ValueType written = ValueType.ANY;
     private boolean needsResolution;
 
-    FieldWriter(TopicTable table, List<Column> columns, Vectors vectors) {
+    /**
+     * @param suffix of the columns to write, since a field is parsed once for each of its copies
+     */
+    FieldWriter(TopicTable table, List<Column> columns, String suffix, Vectors vectors) {
         this.table = table;
         this.columns = columns;
         this.vectors = vectors;
-        this.converter = new ValueConverter(table.warnings());
+        this.converter = new ValueConverter(table.warnings(), !suffix.isEmpty());
         this.isWritten = new boolean[columns.size()];
         this.fields =
                 IntStream.range(0, columns.size())
                         .filter(i -> columns.get(i).place() == Place.FIELD)
+                        .filter(i -> columns.get(i).suffix().equals(suffix))
                         .toArray();
+        this.isFirst =
+                columns.subList(0, fields[0]).stream()
+                        .noneMatch(column -> column.place() == Place.FIELD);
         for (int vector : fields) {
             String name = columns.get(vector).name();
             byName.put(name, vector);
@@ -78,7 +88,7 @@ final class FieldWriter {
     /** Sets the fields that the value has; the others stay null. */
     void write(TopicRecord record, int row) {
         byte[] value = record.value();
-        if (fields.length == 0 || value == null) {
+        if (value == null) {
             return;
         }
         @SuppressWarnings("ReferenceEquality") // Descriptions are long, and records share them.
@@ -88,13 +98,19 @@ final class FieldWriter {
         }
         try (JsonParser json = JsonTree.parser(value)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
-                table.warnings().addNotObject();
+                addNotObject();
             } else if (needsResolution) {
                 resolve(new TypedValue(JsonTree.read(json), written, table.newest()).branch(), row);
             } else {
                 find(json, value, row);
             }
         } catch (JacksonException e) {
+            addNotObject();
+        }
+    }
+
+    private void addNotObject() {
+        if (isFirst) {
             table.warnings().addNotObject();
         }
     }

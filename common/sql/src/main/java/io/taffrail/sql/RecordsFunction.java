@@ -55,7 +55,8 @@ final class RecordsFunction implements DuckDBTableFunction<TopicTable, TableScan
         TopicTable table = tables.get(info.getParameter(0).getInt());
         table.columns()
                 .all()
-                .forEach(column -> info.addResultColumn(column.name(), column.vectorType()));
+                .forEach(column ->
+                        info.addResultColumn(column.name() + column.suffix(), column.vectorType()));
         info.setCardinality(table.log().records(), false);
         return table;
     }

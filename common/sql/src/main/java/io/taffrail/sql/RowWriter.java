@@ -15,7 +15,7 @@ final class RowWriter {
 
     private final List<Column> columns;
     private final Vectors vectors;
-    private final FieldWriter fields;
+    private final List<FieldWriter> fields;
 
     /**
      * @param columns one for each vector
@@ -23,7 +23,13 @@ final class RowWriter {
     RowWriter(TopicTable table, List<Column> columns) {
         this.columns = columns;
         this.vectors = new Vectors(columns);
-        this.fields = new FieldWriter(table, columns, vectors);
+        this.fields =
+                columns.stream()
+                        .filter(column -> column.place() == Column.Place.FIELD)
+                        .map(Column::suffix)
+                        .distinct()
+                        .map(suffix -> new FieldWriter(table, columns, suffix, vectors))
+                        .toList();
     }
 
     void begin(DuckDBDataChunkWriter chunk) {
@@ -49,7 +55,9 @@ final class RowWriter {
                 case NOWHERE -> {}
             }
         }
-        fields.write(record, row);
+        for (FieldWriter writer : fields) {
+            writer.write(record, row);
+        }
     }
 
     void end(int rows) {

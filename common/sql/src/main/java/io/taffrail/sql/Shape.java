@@ -9,6 +9,10 @@ import io.taffrail.sql.ValueType.Union;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +46,10 @@ final class Shape {
 
     boolean hasLongInteger;
     boolean hasSchemaText;
+    boolean hasNanos;
+
+    /** The JSON names of Protobuf fields, by their declared names. */
+    final Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     @Nullable Map<String, Shape> fields;
     long objects;
@@ -60,6 +68,19 @@ final class Shape {
         this.depth = depth;
     }
 
+    /** The fields, and those that the statement names with their other {@link #spellings}. */
+    static Map<String, Shape> withSpellings(
+            Map<String, Shape> fields, Map<String, String> spellings, Predicate<String> isNamed) {
+        Map<String, Shape> all = new LinkedHashMap<>(fields);
+        spellings.forEach((spelling, name) -> {
+            Shape field = fields.get(name);
+            if (field != null && !spelling.equalsIgnoreCase(name) && isNamed.test(spelling)) {
+                all.putIfAbsent(spelling, field);
+            }
+        });
+        return all;
+    }
+
     void declare(ValueType type) {
         if (depth > DEPTH_MAX || type.equals(ValueType.ANY)) {
             return;
@@ -75,6 +96,11 @@ final class Shape {
                 struct.fields()
                         .forEach((name, field) ->
                                 all.computeIfAbsent(name, _ -> child()).declare(field.type()));
+                struct.fields().values().stream()
+                        .filter(field -> field.number() > 0)
+                        .forEach(field ->
+                                field.aliases()
+                                        .forEach(alias -> spellings.put(alias, field.name())));
             }
             case ListOf list -> items().declare(list.items());
             case MapOf map -> {
@@ -158,6 +184,7 @@ final class Shape {
                 };
         hasLongInteger |=
                 value instanceof JsonText number && Scalars.isRounded(number.text(), ValueType.ANY);
+        hasNanos |= value instanceof String text && Times.hasNanos(text);
         addApparent(value instanceof String text ? Times.typeOf(text) : type);
         if (written instanceof Scalar own && isKnown(own)) {
             hasSchemaText |= own.kind() == Kind.TEXT;
@@ -190,7 +217,7 @@ final class Shape {
         return merged;
     }
 
-    private void absorb(Shape other) {
+    void absorb(Shape other) {
         if (other.scalar != null) {
             widen(other.scalar);
         }
@@ -199,6 +226,7 @@ final class Shape {
         }
         hasMixedScalars |= other.hasMixedScalars;
         hasSchemaText |= other.hasSchemaText;
+        hasNanos |= other.hasNanos;
         objects += other.objects;
         fieldValues += other.fieldValues;
         if (other.fields != null) {
@@ -212,6 +240,11 @@ final class Shape {
         if (other.mapValues != null) {
             mapValues().absorb(other.mapValues);
         }
+    }
+
+    /** How many of scalar, object, list and map its values are. */
+    long kinds() {
+        return Stream.of(scalar, fields, items, mapValues).filter(Objects::nonNull).count();
     }
 
     private Shape child() {

@@ -1,6 +1,5 @@
 package io.taffrail.sql;
 
-import io.taffrail.sql.ResultSink.ResultColumn;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -90,11 +89,13 @@ public final class SqlEngine implements AutoCloseable {
     public void run(String statement, ResultSink sink) {
         try {
             JsonNode tree = parser.parse(statement);
-            List<ResultColumn> columns =
-                    new TopicViews(topics, records, parser, tree).bind(statement);
-            var result = new TextResult(columns);
+            TopicViews.Bound bound =
+                    new TopicViews(topics, records, parser, tree, statement).bind();
+            var result = new TextResult(bound.columns());
             try {
-                execute(result.query(statement, parser), prepared -> pass(result, prepared, sink));
+                execute(
+                        result.query(bound.statement(), parser),
+                        prepared -> pass(result, prepared, sink));
             } catch (SQLException e) {
                 if (!String.valueOf(e.getMessage()).startsWith(INTERRUPTED)
                         || isCancelled
@@ -103,7 +104,9 @@ public final class SqlEngine implements AutoCloseable {
                 }
                 // When one thread fails while a result is streamed, the engine can report only that
                 // it has interrupted the others. It reports the reason if nothing is streamed.
-                execute(result.checksumQuery(statement, parser), PreparedStatement::execute);
+                execute(
+                        result.checksumQuery(bound.statement(), parser),
+                        PreparedStatement::execute);
                 throw new SqlFailure(
                         "The query failed after its first rows, and the engine reported no reason. The result is incomplete. Run the query again.",
                         e);
@@ -191,7 +194,7 @@ public final class SqlEngine implements AutoCloseable {
         if (reader != null) {
             return reader;
         }
-        String message = String.valueOf(e.getMessage()).strip();
+        String message = ColumnCopies.hide(String.valueOf(e.getMessage()).strip());
         return new SqlFailure(message + Names.hint(statement, message, topics.names()), e);
     }
 }

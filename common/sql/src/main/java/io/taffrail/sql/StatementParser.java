@@ -1,24 +1,31 @@
 package io.taffrail.sql;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Lets the engine's own parser decide whether a statement only reads. */
 record StatementParser(Connection engine) {
 
+    private static final String BLANKS = "(?:\\s++|--[^\\n]*+|/\\*.*?\\*/)*+";
+
     private static final Pattern EXPLAIN =
-            Pattern.compile("\\s*EXPLAIN(\\s+ANALYZE)?\\s", Pattern.CASE_INSENSITIVE);
+            Pattern.compile(
+                    "%sEXPLAIN\\b(%<sANALYZE\\b)?".formatted(BLANKS),
+                    Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
     private static final Pattern START = Pattern.compile("^[;\\s]+");
     private static final Pattern END = Pattern.compile("[;\\s]+$");
@@ -26,6 +33,15 @@ record StatementParser(Connection engine) {
     /** Since DuckDB 2.0, a query can contain nodes that write. */
     private static final Set<String> READING_NODES =
             Set.of("SELECT_NODE", "SET_OPERATION_NODE", "CTE_NODE", "RECURSIVE_CTE_NODE");
+
+    /** Functions that change the engine's state, although a query can call them. */
+    private static final Pattern WRITING_FUNCTION =
+            Pattern.compile(
+                    "(en|dis)able_(logging|profiling)|(force_)?checkpoint|truncate_duckdb_logs|write_log");
+
+    /** DuckDB writes the constant 1e400 as Infinity. */
+    private static final JsonMapper TREES =
+            JsonMapper.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
 
     /**
      * The statement as a tree.
@@ -36,7 +52,10 @@ record StatementParser(Connection engine) {
     JsonNode parse(String statement) throws SQLException {
         Matcher explain = EXPLAIN.matcher(statement);
         if (explain.lookingAt()) {
-            return parse(statement.substring(explain.end()));
+            // Locations in the tree stay offsets in the whole statement.
+            return parse(
+                    " ".repeat(explain.group().getBytes(StandardCharsets.UTF_8).length)
+                            + statement.substring(explain.end()));
         }
         JsonNode tree = tree(statement);
         if (isOther(tree)) {
@@ -53,6 +72,7 @@ record StatementParser(Connection engine) {
             throw new SQLException(
                     tree.path("error_message").asString("the statement cannot be parsed"));
         }
+        requireReadingFunctions(tree);
         int statements = tree.path("statements").size();
         if (statements != 1) {
             throw new SqlFailure(
@@ -61,6 +81,25 @@ record StatementParser(Connection engine) {
                             : "found " + statements + " statements: run one at a time");
         }
         return tree;
+    }
+
+    private void requireReadingFunctions(JsonNode tree) throws SQLException {
+        for (JsonNode call : objects(tree).toList()) {
+            String name = call.path("function_name").asString("").toLowerCase(Locale.ROOT);
+            if (WRITING_FUNCTION.matcher(name).matches()
+                    || name.equals("json_execute_serialized_sql")) {
+                throw new SqlFailure(
+                        "only read-only statements are supported: remove the call of " + name);
+            }
+            if (name.equals("query")) {
+                JsonNode query = call.path("children").path(0).path("value").path("value");
+                if (!query.isString()) {
+                    throw new SqlFailure(
+                            "the argument of query() must be a string literal, so that it can be checked to be read-only");
+                }
+                parse(query.asString());
+            }
+        }
     }
 
     /** All objects of a tree, at any depth. */
@@ -120,7 +159,7 @@ record StatementParser(Connection engine) {
     private JsonNode tree(String statement) throws SQLException {
         String tree = ask("SELECT json_serialize_sql(?::VARCHAR)", statement);
         try {
-            return JsonMapper.shared().readTree(tree);
+            return TREES.readTree(tree);
         } catch (JacksonException e) {
             throw new SqlFailure(
                     "the statement is nested too deeply: move part of it into a WITH clause", e);

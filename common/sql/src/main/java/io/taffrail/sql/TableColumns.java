@@ -18,9 +18,11 @@ import java.util.stream.Collectors;
 record TableColumns(List<Column> all, List<FieldUse> retypable) {
 
     /**
+     * @param copies see {@link ColumnCopies.Plan}
      * @param retyped see {@link TypeChoice#TypeChoice}
      */
-    static TableColumns of(TopicSample sample, FieldUse row, Set<FieldUse> retyped) {
+    static TableColumns of(
+            TopicSample sample, FieldUse row, Map<String, String> copies, Set<FieldUse> retyped) {
         List<Column> head =
                 List.of(
                         own("partition", ValueType.LONG, Place.PARTITION),
@@ -43,30 +45,47 @@ record TableColumns(List<Column> all, List<FieldUse> retypable) {
         tail.forEach(column -> taken.put(column.name(), column));
         List<Column> all = new ArrayList<>(head);
         List<FieldUse> retypable = new ArrayList<>();
-        sample.fields()
-                .forEach((name, shape) -> {
-                    FieldUse use = row.field(name);
-                    if (!Names.isUsable(name) || shape.isRetired && !use.isNamed()) {
-                        return;
-                    }
-                    Column other = taken.get(name);
-                    if (other != null) {
-                        other.warnings().add(hidden(name, other));
-                        return;
-                    }
-                    var choice = new TypeChoice(retyped);
-                    ValueType type = choice.column(name, shape, use);
-                    var column = new Column(name, type, Place.FIELD, choice.warnings());
-                    taken.put(name, column);
-                    all.add(column);
-                    retypable.addAll(choice.retypable());
-                });
+        Map<String, Shape> fields =
+                Shape.withSpellings(
+                        sample.fields(),
+                        sample.spellings(),
+                        name ->
+                                row.field(name).isNamed()
+                                        || copies.values().stream()
+                                                .anyMatch(name::equalsIgnoreCase));
+        List<Column> hidden = new ArrayList<>();
+        fields.forEach((name, shape) -> {
+            List<String> suffixes = new ArrayList<>(List.of(""));
+            copies.forEach((suffix, column) -> {
+                if (column.equalsIgnoreCase(name)) {
+                    suffixes.add(suffix);
+                }
+            });
+            boolean isNamed = row.field(name).isNamed() || suffixes.size() > 1;
+            if (!Names.isUsable(name) || shape.isRetired && !isNamed) {
+                return;
+            }
+            Column other = taken.get(name);
+            if (other != null) {
+                other.warnings().add(hidden(name, other));
+                return;
+            }
+            for (String suffix : suffixes) {
+                var choice = new TypeChoice(retyped, !suffix.isEmpty());
+                ValueType type = choice.column(name, shape, row.field(name + suffix));
+                var column = new Column(name, suffix, type, Place.FIELD, choice.warnings());
+                taken.putIfAbsent(name, column);
+                (suffix.isEmpty() ? all : hidden).add(column);
+                retypable.addAll(choice.retypable());
+            }
+        });
         all.addAll(tail);
+        all.addAll(hidden);
         return new TableColumns(List.copyOf(all), List.copyOf(retypable));
     }
 
     private static Column own(String name, ValueType type, Place place) {
-        return new Column(name, type, place, new ArrayList<>());
+        return new Column(name, "", type, place, new ArrayList<>());
     }
 
     private static String comparedAsJson(String path) {

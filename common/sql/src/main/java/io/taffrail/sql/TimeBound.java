@@ -47,7 +47,7 @@ record TimeBound(StatementParser parser, JsonNode statement) {
     /** Empty when all records may matter. */
     OptionalLong of(String topic) throws SQLException {
         long uses = tables(statement).filter(table -> isNamed(table, topic)).count();
-        if (uses != 1 || hasHiddenQuery()) {
+        if (uses != 1 || hasHiddenQuery(statement)) {
             // What one use does not want, another may.
             return OptionalLong.empty();
         }
@@ -69,7 +69,7 @@ record TimeBound(StatementParser parser, JsonNode statement) {
     }
 
     /** These functions read tables that the tree does not show. */
-    private boolean hasHiddenQuery() {
+    static boolean hasHiddenQuery(JsonNode statement) {
         return statement.findValuesAsString("function_name").stream()
                 .anyMatch(name -> QUERIES.contains(name.toLowerCase(Locale.ROOT)));
     }

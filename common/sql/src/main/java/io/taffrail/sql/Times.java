@@ -39,7 +39,14 @@ final class Times {
     private static final Instant NANOS_MIN = Instant.parse("1677-09-22T00:00:00Z");
     private static final Instant NANOS_MAX = Instant.EPOCH.plusNanos(Long.MAX_VALUE - 1);
 
+    private static final Pattern NANOS = Pattern.compile(":\\d\\d\\.\\d{6}0{0,2}[1-9]");
+
     private Times() {}
+
+    /** Whether a time has digits that microseconds do not hold. */
+    static boolean hasNanos(String text) {
+        return NANOS.matcher(text).find();
+    }
 
     /** The type of time that a string is, or text. */
     static Scalar typeOf(String text) {

@@ -12,14 +12,19 @@ import tools.jackson.core.JacksonException;
  * What the newest schema and the newest records show of a topic's values.
  *
  * @param newest the type in the newest schema
+ * @param spellings see {@link Shape#spellings}
  * @param isJson whether all values are JSON objects or arrays
  */
-record TopicSample(ValueType newest, Map<String, Shape> fields, boolean isJson) {
+record TopicSample(
+        ValueType newest,
+        Map<String, Shape> fields,
+        Map<String, String> spellings,
+        boolean isJson) {
 
     /** For a statement that reads no column. */
-    static final TopicSample NONE = new TopicSample(ValueType.ANY, Map.of(), false);
+    static final TopicSample NONE = new TopicSample(ValueType.ANY, Map.of(), Map.of(), false);
 
-    static TopicSample of(TopicLog log, TypeDescriptions types) {
+    static TopicSample of(TopicLog log, TypeDescriptions types, FieldUse row) {
         ValueType newest = types.parse(log.valueType());
         List<TopicRecord> records = log.newest();
         var shape = new Shape();
@@ -40,8 +45,28 @@ record TopicSample(ValueType newest, Map<String, Shape> fields, boolean isJson) 
                 }
             }
         }
+        if (shape.fields != null) {
+            OlderValues.complete(
+                    shape,
+                    row,
+                    log,
+                    (older, record) -> {
+                        if (parse(record) instanceof Map<?, ?> value) {
+                            older.add(
+                                    new TypedValue(value, types.parse(record.valueType()), newest));
+                        }
+                    });
+        }
         return new TopicSample(
-                newest, shape.fields == null ? Map.of() : shape.fields, isJson && !isText);
+                newest,
+                shape.fields == null ? Map.of() : shape.fields,
+                shape.spellings,
+                isJson && !isText);
+    }
+
+    boolean hasField(String name) {
+        return spellings.containsKey(name)
+                || fields.keySet().stream().anyMatch(name::equalsIgnoreCase);
     }
 
     /** The messages of a Protobuf file that the records have, or else its first. */

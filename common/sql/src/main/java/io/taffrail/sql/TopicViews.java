@@ -1,5 +1,6 @@
 package io.taffrail.sql;
 
+import io.taffrail.sql.ColumnCopies.Plan;
 import io.taffrail.sql.ResultSink.ResultColumn;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -35,49 +37,109 @@ final class TopicViews {
     private final StatementParser parser;
     private final Connection engine;
     private final JsonNode tree;
-    private final FieldUse row;
+    private final References references;
     private final TypeDescriptions types = new TypeDescriptions();
     private final Map<String, Opened> views = new LinkedHashMap<>();
     private final Set<FieldUse> retypable = new LinkedHashSet<>();
+    private Plan plan;
     private Set<FieldUse> retyped = Set.of();
 
     private record Opened(String topic, TopicLog log, TopicSample sample) {}
 
-    TopicViews(Topics topics, RecordsFunction records, StatementParser parser, JsonNode tree) {
+    /** The statement to run, and the columns of its result. */
+    record Bound(String statement, List<ResultColumn> columns) {}
+
+    TopicViews(
+            Topics topics,
+            RecordsFunction records,
+            StatementParser parser,
+            JsonNode tree,
+            String statement) {
         this.topics = topics;
         this.records = records;
         this.parser = parser;
         this.engine = parser.engine();
         this.tree = tree;
-        this.row = FieldUse.of(tree);
+        this.references = new References(tree);
+        this.plan = new Plan(statement, FieldUse.of(references.all()), Map.of());
     }
 
-    /**
-     * Creates the views, and returns the columns of the statement's result. If the statement does
-     * not bind, the fields that it names are tried with their alternative types.
-     */
-    List<ResultColumn> bind(String statement) throws SQLException {
+    /** Creates the views. */
+    Bound bind() throws SQLException {
         if (StatementParser.listsTables(tree)) {
             showTopics();
         }
+        Plan asWritten = plan;
+        Optional<Plan> withCopies = withCopies();
+        if (withCopies.isEmpty()) {
+            return bind(asWritten);
+        }
         try {
-            return describe(statement);
+            return bind(withCopies.get());
         } catch (SQLException e) {
-            boolean isTypeError = String.valueOf(e.getMessage()).startsWith(TYPE_ERROR);
+            // For example, the statement groups by a column and selects its JSON.
+            try {
+                return bind(asWritten);
+            } catch (SQLException other) {
+                throw String.valueOf(e.getMessage()).contains(TYPE_ERROR) ? e : other;
+            }
+        }
+    }
+
+    private Optional<Plan> withCopies() throws SQLException {
+        if (references.all().stream().noneMatch(each -> each.way().readsStored())) {
+            return Optional.empty();
+        }
+        Set<String> defined = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        StatementParser.objects(tree)
+                .flatMap(node -> node.path("cte_map").path("map").valueStream())
+                .forEach(cte -> defined.add(cte.path("key").asString("")));
+        Set<String> names = topics.names();
+        Map<String, TopicSample> samples = new LinkedHashMap<>();
+        for (JsonNode table : StatementParser.objects(tree).toList()) {
+            String name = table.path("table_name").asString("");
+            if (!table.path("type").asString("").equals("BASE_TABLE")
+                    || !table.path("schema_name").asString("").isEmpty()
+                    || Names.find(name, names).isEmpty()) {
+                continue;
+            }
+            if (defined.contains(name) || !table.path("column_name_alias").isEmpty()) {
+                // The name does not always mean the topic with its own columns.
+                return Optional.empty();
+            }
+            requireOneSpelling(name, tree);
+            Opened opened = views.get(name);
+            samples.put(name, (opened == null ? open(name) : opened).sample());
+        }
+        return new ColumnCopies(plan.statement(), tree, references, samples).plan();
+    }
+
+    /** If the statement does not bind, its fields are tried with their alternative types. */
+    private Bound bind(Plan tried) throws SQLException {
+        plan = tried;
+        retypable.clear();
+        try {
+            return bind(Set.of());
+        } catch (SQLException e) {
+            boolean isTypeError = String.valueOf(e.getMessage()).contains(TYPE_ERROR);
             for (Set<FieldUse> attempt :
                     attempts(isTypeError ? List.copyOf(retypable) : List.of())) {
                 try {
-                    retyped = attempt;
-                    for (Map.Entry<String, Opened> view : views.entrySet()) {
-                        createView(view.getKey(), view.getValue());
-                    }
-                    return describe(statement);
+                    return bind(attempt);
                 } catch (SQLException other) {
                     e.addSuppressed(other);
                 }
             }
             throw e;
         }
+    }
+
+    private Bound bind(Set<FieldUse> attempt) throws SQLException {
+        retyped = attempt;
+        for (Map.Entry<String, Opened> view : views.entrySet()) {
+            createView(view.getKey(), view.getValue());
+        }
+        return new Bound(plan.statement(), describe(plan.statement()));
     }
 
     /** Each field alone, pairs of the first few, and all. */
@@ -103,7 +165,9 @@ final class TopicViews {
                 List<ResultColumn> columns = new ArrayList<>();
                 for (int i = 1; i <= result.getColumnCount(); i++) {
                     columns.add(
-                            new ResultColumn(result.getColumnName(i), result.getColumnTypeName(i)));
+                            new ResultColumn(
+                                    ColumnCopies.hide(result.getColumnName(i)),
+                                    result.getColumnTypeName(i)));
                 }
                 return columns;
             } catch (SQLException e) {
@@ -116,7 +180,7 @@ final class TopicViews {
                     throw e;
                 }
                 requireOneSpelling(table, tree);
-                addTopic(table);
+                createView(table, open(table));
             }
         }
     }
@@ -133,7 +197,7 @@ final class TopicViews {
         }
     }
 
-    private void addTopic(String name) throws SQLException {
+    private Opened open(String name) throws SQLException {
         Optional<String> topic = Names.find(name, topics.names());
         if (topic.isEmpty()) {
             topics.onUnknown(name);
@@ -142,14 +206,16 @@ final class TopicViews {
         }
         TopicLog log = topics.open(topic.get(), new TimeBound(parser, tree).of(name));
         TopicSample sample =
-                StatementParser.readsNoColumn(tree) ? TopicSample.NONE : TopicSample.of(log, types);
+                StatementParser.readsNoColumn(tree)
+                        ? TopicSample.NONE
+                        : TopicSample.of(log, types, plan.row());
         var opened = new Opened(topic.get(), log, sample);
         views.put(name, opened);
-        createView(name, opened);
+        return opened;
     }
 
     private void createView(String name, Opened opened) throws SQLException {
-        TableColumns columns = TableColumns.of(opened.sample(), row, retyped);
+        TableColumns columns = TableColumns.of(opened.sample(), plan.row(), plan.copies(), retyped);
         retypable.addAll(columns.retypable());
         var table =
                 new TopicTable(

@@ -1,5 +1,6 @@
 package io.taffrail.sql;
 
+import io.taffrail.sql.Reference.Way;
 import io.taffrail.sql.ValueType.Field;
 import io.taffrail.sql.ValueType.Kind;
 import io.taffrail.sql.ValueType.ListOf;
@@ -26,16 +27,21 @@ final class TypeChoice {
     /** DuckDB allocates a vector of up to 32 KB for each nested field, used or not. */
     private static final int PARTS_MAX = 2_000;
 
+    private static final long MILLIS = 1_000;
+
     private final Set<FieldUse> retyped;
     private final List<FieldUse> retypable = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private final boolean isCopy;
     private int parts;
 
     /**
      * @param retyped the fields that get their alternative type: a time instead of text, the stored
      *     number or text instead of a time, or JSON instead of a nested type
+     * @param isCopy whether the column is one of the {@link ColumnCopies}, which has only one path
      */
-    TypeChoice(Set<FieldUse> retyped) {
+    TypeChoice(Set<FieldUse> retyped, boolean isCopy) {
+        this.isCopy = isCopy;
         this.retyped = retyped;
     }
 
@@ -60,52 +66,92 @@ final class TypeChoice {
 
     private ValueType choose(String path, Shape shape, FieldUse use, boolean isNested) {
         parts++;
-        long kinds =
-                Stream.of(shape.scalar, shape.fields, shape.items, shape.mapValues)
-                        .filter(Objects::nonNull)
-                        .count();
-        if (kinds == 0 && isNested && use.isTyped()) {
-            return json(path + " has no value in the newest records");
+        long kinds = shape.kinds();
+        boolean isScalar = kinds == 1 && shape.scalar != null;
+        if (kinds == 0 && !isNested) {
+            return ValueType.TEXT;
+        }
+        boolean isJson = use.is(Way.JSON) && (isNested || !isScalar);
+        if (isJson || !isScalar && use.is(Way.TEXT) && (kinds > 0 || !use.fields().isEmpty())) {
+            return stored(path, use);
         }
         if (kinds == 0) {
-            return isNested ? ValueType.JSON : ValueType.TEXT;
-        }
-        boolean isScalarColumn = !isNested && kinds == 1 && shape.scalar != null;
-        if (use.isOnlyJson() && !isScalarColumn) {
-            return ValueType.JSON;
+            return unknown(path + " has no value in the newest records", use);
         }
         if (kinds > 1 || shape.hasMixedScalars) {
             warnings.add(Warnings.mixedTypes(path));
-            return isScalarColumn ? ValueType.TEXT : ValueType.JSON;
+            return !isNested && isScalar || isText(use) ? ValueType.TEXT : ValueType.JSON;
         }
         if (shape.scalar != null) {
             return scalar(path, shape, shape.scalar, use, isNested);
         }
-        if (use.isOnlyText()) {
-            return ValueType.JSON;
-        }
-        if (use.isTyped() && use.fields().isEmpty()) {
+        if (use.isTyped() || use.is(Way.BECOMES_JSON) || use.is(Way.CAST)) {
             retypable.add(use);
         }
-        if (retyped.contains(use)) {
+        if (use.is(Way.BECOMES_JSON)) {
+            if (!retyped.contains(use)) {
+                return use.fields().isEmpty() && !use.is(Way.COMPARED) && shape.items == null
+                        ? ValueType.JSON
+                        : shared(path);
+            }
+            warnings.add(
+                    "JSON operators read the typed value of %s here, which can differ from the stored one. Apply them to %<s in the query that reads the topic."
+                            .formatted(path));
+        } else if (retyped.contains(use)) {
             return json("The statement cannot use %s as a nested type".formatted(path));
         }
         if (shape.items != null) {
-            return use.isIndexedFromZero()
-                    ? json(
-                            "The statement uses index 0 of %s, whose list starts at 1"
-                                    .formatted(path))
-                    : new ListOf(
-                            choose(
-                                    FieldUse.path(path, FieldUse.ELEMENT),
-                                    shape.items,
-                                    use.field(FieldUse.ELEMENT),
-                                    true));
+            return list(path, shape.items, use);
         }
         if (shape.mapValues != null) {
             return map(path, shape.mapKeys, shape.mapValues, use);
         }
         return object(path, shape, Objects.requireNonNull(shape.fields), use);
+    }
+
+    /** For a JSON operator or a cast to text that has no copy of the column to itself. */
+    private ValueType stored(String path, FieldUse use) {
+        return use.isTyped() || !use.fields().isEmpty() ? shared(path) : ValueType.JSON;
+    }
+
+    private ValueType shared(String path) {
+        warnings.add(
+                "%s is read as stored JSON in the whole statement, so its values are compared as JSON and its arrays start at 0. For typed values, use JSON operators and casts only in the query that reads the topic, and list its columns."
+                        .formatted(path));
+        return ValueType.JSON;
+    }
+
+    /** For a nested field of which the sample has no value. */
+    private ValueType unknown(String reason, FieldUse use) {
+        if (!use.is(Way.JSON) && isText(use)) {
+            // The scan warns of each value that is not a string.
+            return ValueType.TEXT;
+        }
+        return use.isTyped() || !use.fields().isEmpty() ? json(reason) : ValueType.JSON;
+    }
+
+    /** Whether a field without a single type is text. It is JSON if the statement then binds. */
+    private boolean isText(FieldUse use) {
+        if (!use.fields().isEmpty() || !use.isTyped() && !use.is(Way.TEXT)) {
+            return false;
+        }
+        retypable.add(use);
+        return !retyped.contains(use);
+    }
+
+    private ValueType list(String path, Shape items, FieldUse use) {
+        if (use.isIndexedFromZero()) {
+            return json("The statement uses index 0 of %s, whose list starts at 1".formatted(path));
+        }
+        if (use.isIndexedFromStart()) {
+            warnings.add(Warnings.listIndex(path));
+        }
+        return new ListOf(
+                choose(
+                        FieldUse.path(path, FieldUse.ELEMENT),
+                        items,
+                        use.field(FieldUse.ELEMENT),
+                        true));
     }
 
     private ValueType json(String reason) {
@@ -115,13 +161,26 @@ final class TypeChoice {
 
     private Scalar scalar(String path, Shape shape, Scalar type, FieldUse use, boolean isNested) {
         Scalar apparent = shape.apparent == null ? type : shape.apparent;
+        boolean isCast =
+                use.is(Way.TEXT)
+                        || use.is(Way.NUMBER)
+                        || use.is(Way.CAST) && type.kind() != Kind.DURATION;
         if (type.kind() == Kind.TEXT && apparent.kind().isTime()) {
-            return isNested && !shape.hasSchemaText
-                    ? either(path, use, apparent, type)
-                    : either(path, use, type, apparent);
+            if (!isNested || shape.hasSchemaText || shape.hasNanos) {
+                return either(path, use, type, apparent);
+            }
+            return isCast ? cast(path, use, type, apparent) : either(path, use, apparent, type);
         }
         if (type.kind().isTime()) {
-            return either(path, use, type, type.perSecond() > 0 ? ValueType.LONG : ValueType.TEXT);
+            Scalar stored = type.perSecond() > 0 ? ValueType.LONG : ValueType.TEXT;
+            if (use.is(Way.MILLIS) && type.perSecond() == MILLIS && type.kind() != Kind.TIME) {
+                warnings.add(
+                        "epoch_ms(%s) converts the stored number to a time. For the number, use %<s::BIGINT."
+                                .formatted(path));
+                return cast(path, use, stored, type);
+            }
+            boolean isStored = type.perSecond() > 0 ? use.is(Way.NUMBER) : isCast;
+            return isStored ? cast(path, use, stored, type) : either(path, use, type, stored);
         }
         // JSON Schema does not limit the digits of an integer or a number.
         boolean isWider =
@@ -131,6 +190,17 @@ final class TypeChoice {
                                 && shape.hasLongInteger
                                 && apparent.kind().isNumber();
         return isWider ? apparent : type;
+    }
+
+    /** A cast of a time starts from the stored string or number. */
+    private Scalar cast(String path, FieldUse use, Scalar stored, Scalar time) {
+        Scalar type = either(path, use, stored, time);
+        if (type.equals(stored) && (use.isTyped() || use.is(Way.PASSED))) {
+            warnings.add(
+                    "%s is read as the stored %s in the whole statement. For a time, cast it only in the query that reads the topic."
+                            .formatted(path, stored.sql()));
+        }
+        return type;
     }
 
     private Scalar either(String path, FieldUse use, Scalar usual, Scalar alternative) {
@@ -147,8 +217,7 @@ final class TypeChoice {
     }
 
     private ValueType map(String path, Scalar keys, Shape values, FieldUse use) {
-        String step = "*";
-        return new MapOf(keys, choose(FieldUse.path(path, step), values, use.field(step), true));
+        return new MapOf(keys, choose(FieldUse.path(path, "*"), values, use.mergedFields(), true));
     }
 
     private ValueType object(String path, Shape shape, Map<String, Shape> all, FieldUse use) {
@@ -168,27 +237,35 @@ final class TypeChoice {
         }
         Map<String, Field> fields = new LinkedHashMap<>();
         Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        all.forEach((name, field) -> {
-            if (!Names.isUsable(name) || field.isRetired && !use.field(name).isNamed()) {
-                return;
-            }
-            String below = FieldUse.path(path, name);
-            String taken = spellings.putIfAbsent(name, name);
-            if (taken == null) {
-                fields.put(name, Field.of(name, choose(below, field, use.field(name), true)));
-            } else {
-                warnings.add(Warnings.caseConflict(below, FieldUse.path(path, taken)));
-            }
-        });
+        Shape.withSpellings(all, shape.spellings, name -> use.field(name).isNamed())
+                .forEach((name, field) -> {
+                    if (!Names.isUsable(name)
+                            || (isCopy || field.isRetired) && !use.field(name).isNamed()) {
+                        return;
+                    }
+                    String below = FieldUse.path(path, name);
+                    String taken = spellings.putIfAbsent(name, name);
+                    if (taken == null) {
+                        fields.put(
+                                name, Field.of(name, choose(below, field, use.field(name), true)));
+                    } else {
+                        warnings.add(Warnings.caseConflict(below, FieldUse.path(path, taken)));
+                    }
+                });
         for (FieldUse named : use.fields()) {
             String name = named.name();
             if (Names.isUsable(name)
                     && !name.equals(FieldUse.ELEMENT)
                     && !spellings.containsKey(name)) {
-                String reason = "%s is in neither the schema nor the newest records";
-                fields.put(name, Field.of(name, json(reason.formatted(FieldUse.path(path, name)))));
+                String below = FieldUse.path(path, name);
+                ValueType type =
+                        !named.is(Way.JSON) && isText(named) ? ValueType.TEXT : ValueType.JSON;
+                warnings.add(
+                        "%s is in neither the schema nor the newest records, so it is read as %s. Check its name, and cast it to compare numbers."
+                                .formatted(below, type.sql()));
+                fields.put(name, Field.of(name, type));
             }
         }
-        return fields.isEmpty() ? ValueType.JSON : new Struct("", fields);
+        return fields.isEmpty() ? ValueType.JSON : new Struct("", List.of(), fields);
     }
 }

@@ -6,6 +6,7 @@ import io.taffrail.sql.ValueType.ListOf;
 import io.taffrail.sql.ValueType.MapOf;
 import io.taffrail.sql.ValueType.Scalar;
 import io.taffrail.sql.ValueType.Struct;
+import io.taffrail.sql.ValueType.Symbols;
 import io.taffrail.sql.ValueType.Union;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -55,14 +56,27 @@ final class TypeDescriptions {
         int precision = type.path("precision").asInt(0);
         int scale = type.path("scale").asInt(0);
         if (precision > Scalar.PRECISION_MAX && scale > WIDE_SCALE_MAX) {
-            return new Scalar(Kind.DOUBLE, precision, scale, 0, null);
+            return new Scalar(Kind.DOUBLE, precision, scale, 0, null, null);
         }
         return new Scalar(
                 kind,
                 Math.min(precision, Scalar.PRECISION_MAX),
                 scale,
                 type.path("per_second").asLong(0),
-                values(type));
+                values(type),
+                symbols(type));
+    }
+
+    private static @Nullable Symbols symbols(JsonNode type) {
+        if (!type.has("symbols") && !type.has("numbers")) {
+            return null;
+        }
+        Map<String, Integer> numbers = new LinkedHashMap<>();
+        type.path("numbers").forEachEntry((symbol, number) -> numbers.put(symbol, number.asInt()));
+        return new Symbols(
+                type.path("name").asString(""),
+                numbers,
+                type.has("default") ? type.get("default").asString() : null);
     }
 
     private static @Nullable Predicate<String> values(JsonNode type) {
@@ -96,7 +110,10 @@ final class TypeDescriptions {
                             field.path("nullable").asBoolean(false),
                             JsonTree.parse(defaultValue.getBytes(StandardCharsets.UTF_8))));
         }
-        return new Struct(type.path("name").asString(""), fields);
+        return new Struct(
+                type.path("name").asString(""),
+                type.path("aliases").valueStream().map(JsonNode::asString).toList(),
+                fields);
     }
 
     private static ValueType union(JsonNode type, boolean isMessages) {

@@ -5,6 +5,7 @@ import io.taffrail.sql.ValueType.ListOf;
 import io.taffrail.sql.ValueType.MapOf;
 import io.taffrail.sql.ValueType.Scalar;
 import io.taffrail.sql.ValueType.Struct;
+import io.taffrail.sql.ValueType.Symbols;
 import io.taffrail.sql.ValueType.Union;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,18 @@ record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
             return union.branches().values().iterator().next();
         }
         if (like instanceof Struct struct) {
-            return union.branches().getOrDefault(struct.name(), ValueType.ANY);
+            ValueType same = union.branches().get(struct.name());
+            return same != null
+                    ? same
+                    : union.branches().values().stream()
+                            .filter(branch ->
+                                    branch instanceof Struct renamed && renamed.succeeds(struct))
+                            .findFirst()
+                            .orElse(ValueType.ANY);
+        }
+        Symbols symbols = symbols(like);
+        if (symbols != null && !union.isMessages()) {
+            return union.branches().getOrDefault(symbols.name(), ValueType.ANY);
         }
         if (union.isMessages()) {
             return union.branches().values().iterator().next();
@@ -58,6 +70,31 @@ record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
                 .filter(branch -> branch.getClass() == like.getClass())
                 .findFirst()
                 .orElse(ValueType.ANY);
+    }
+
+    /** The newest schema's name for an enum's symbol. Any other value is returned as it is. */
+    Object symbol(Object stored) {
+        Symbols old = symbols(written);
+        Symbols current = symbols(newest);
+        if (old == null || current == null) {
+            return stored;
+        }
+        if (current.fallback() != null && !((Scalar) newest).allows(stored.toString())) {
+            return current.fallback();
+        }
+        Integer number = old.numbers().get(stored.toString());
+        if (number != null) {
+            for (Map.Entry<String, Integer> symbol : current.numbers().entrySet()) {
+                if (symbol.getValue().equals(number)) {
+                    return symbol.getKey();
+                }
+            }
+        }
+        return stored;
+    }
+
+    private static @Nullable Symbols symbols(ValueType type) {
+        return type instanceof Scalar scalar ? scalar.symbols() : null;
     }
 
     /** An element of this list, or a value of this map. */
@@ -85,8 +122,8 @@ record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
 
     /** The field of this object that the newest schema calls {@code name}. */
     TypedValue field(String name) {
-        Field wanted = declared(newest, name);
-        ValueType type = fieldType(newest, name);
+        Field wanted = wanted(name);
+        ValueType type = wanted == null ? elementType(newest) : wanted.type();
         if (!(value instanceof Map<?, ?> object)) {
             return new TypedValue(null, type, type);
         }
@@ -95,7 +132,11 @@ record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
             return new TypedValue(object.get(stored), fieldType(written, stored), type);
         }
         if (wanted == null && name.equals(BRANCH_FIELD)) {
-            ValueType named = written instanceof Struct ? written : newest;
+            ValueType named =
+                    written instanceof Struct old
+                                    && !(newest instanceof Struct current && current.succeeds(old))
+                            ? written
+                            : newest;
             if (named instanceof Struct struct && !struct.name().isEmpty()) {
                 return new TypedValue(struct.name(), ValueType.TEXT, ValueType.TEXT);
             }
@@ -103,15 +144,30 @@ record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
         return new TypedValue(wanted == null ? null : wanted.defaultValue(), type, type);
     }
 
+    /** A Protobuf field has its JSON name and its declared name. */
+    private @Nullable Field wanted(String name) {
+        Field wanted = declared(newest, name);
+        if (wanted != null || !(newest instanceof Struct struct)) {
+            return wanted;
+        }
+        return struct.fields().values().stream()
+                .filter(field -> field.number() > 0 && field.aliases().contains(name))
+                .findFirst()
+                .orElse(null);
+    }
+
     /** Whether {@link #field} returns the stored field of that name, and nothing else. */
     boolean isStoredAs(String name) {
-        Field wanted = declared(newest, name);
+        Field wanted = wanted(name);
         if (wanted == null) {
             return !name.equals(BRANCH_FIELD);
         }
         Field stored = declared(written, name);
         return stored != null
                 ? stored.number() == wanted.number()
+                        && (stored.type().equals(wanted.type())
+                                || symbols(wanted.type()) == null
+                                        && !(wanted.type() instanceof Union))
                 : wanted.number() == 0
                         && wanted.aliases().isEmpty()
                         && wanted.defaultValue() == null;
@@ -146,9 +202,7 @@ record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
         if (!(newest instanceof Struct current) || current.fields().containsKey(stored)) {
             return false;
         }
-        if (written instanceof Struct old
-                && !old.name().isEmpty()
-                && old.name().equals(current.name())) {
+        if (written instanceof Struct old && current.succeeds(old)) {
             return true;
         }
         return current.fields().values().stream().anyMatch(each -> each.aliases().contains(stored));

@@ -21,11 +21,16 @@ import tools.jackson.databind.json.JsonMapper;
 final class ValueConverter {
 
     private final Warnings warnings;
+    private final boolean isCopy;
 
     /** The steps from the column to the part that is being converted. */
     private final List<String> path = new ArrayList<>();
 
-    ValueConverter(Warnings warnings) {
+    /**
+     * @param isCopy whether the columns are {@link ColumnCopies}, which omit fields on purpose
+     */
+    ValueConverter(Warnings warnings, boolean isCopy) {
+        this.isCopy = isCopy;
         this.warnings = warnings;
     }
 
@@ -50,7 +55,7 @@ final class ValueConverter {
                 switch (typed.value()) {
                     case null -> null;
                     case Object value when type instanceof Scalar scalar ->
-                            scalar(value, typed.written(), scalar);
+                            scalar(typed.symbol(value), typed.written(), scalar);
                     case Map<?, ?> object when type instanceof Struct struct ->
                             struct(object, typed, struct);
                     case Map<?, ?> object when type instanceof MapOf map -> map(object, typed, map);
@@ -71,6 +76,13 @@ final class ValueConverter {
                 && Scalars.isRounded(value.toString(), written)) {
             warnings.addRounded(path());
         }
+        if (text != null
+                && type.kind().isTime()
+                && type.kind() != Kind.TIMESTAMP_NANOS
+                && value instanceof String time
+                && Times.hasNanos(time)) {
+            warnings.addTruncated(path());
+        }
         if (type.kind() == Kind.TEXT && !(value instanceof String)) {
             warnings.add(Warnings.mixedTypes(path()));
         }
@@ -82,6 +94,9 @@ final class ValueConverter {
         for (Field field : type.fields().values()) {
             String name = field.name();
             fields.put(name, convert(name, typed.field(name), field.type()));
+        }
+        if (isCopy) {
+            return fields;
         }
         for (Map.Entry<?, ?> each : object.entrySet()) {
             String name = (String) each.getKey();

@@ -61,16 +61,22 @@ sealed interface ValueType {
      * @param perSecond for a time that records store as a number, its units in a second (1 for a
      *     date, which counts days); otherwise 0
      * @param values the test for the text of a value, if the schema allows fewer than the kind
+     * @param symbols of an enum
      */
     record Scalar(
-            Kind kind, int precision, int scale, long perSecond, @Nullable Predicate<String> values)
+            Kind kind,
+            int precision,
+            int scale,
+            long perSecond,
+            @Nullable Predicate<String> values,
+            @Nullable Symbols symbols)
             implements ValueType {
 
         /** DuckDB's limit. */
         static final int PRECISION_MAX = 38;
 
         static Scalar of(Kind kind) {
-            return new Scalar(kind, 0, 0, 0, null);
+            return new Scalar(kind, 0, 0, 0, null, null);
         }
 
         boolean allows(String value) {
@@ -79,7 +85,7 @@ sealed interface ValueType {
 
         /** As a column has it. */
         Scalar withAllValues() {
-            return new Scalar(kind, precision, scale, perSecond, null);
+            return new Scalar(kind, precision, scale, perSecond, null, null);
         }
 
         @Override
@@ -104,7 +110,13 @@ sealed interface ValueType {
                 return of(Kind.DOUBLE);
             }
             return kind == Kind.DECIMAL || other.kind == Kind.DECIMAL
-                    ? new Scalar(Kind.DECIMAL, PRECISION_MAX, Math.max(scale, other.scale), 0, null)
+                    ? new Scalar(
+                            Kind.DECIMAL,
+                            PRECISION_MAX,
+                            Math.max(scale, other.scale),
+                            0,
+                            null,
+                            null)
                     : of(Kind.HUGE);
         }
 
@@ -114,12 +126,25 @@ sealed interface ValueType {
     }
 
     /**
-     * @param name the full name of the record or message; empty if it has none
+     * @param numbers the Protobuf number of each symbol, in declared order; empty for Avro
+     * @param fallback the Avro symbol that replaces removed ones
      */
-    record Struct(String name, Map<String, Field> fields) implements ValueType {
+    record Symbols(String name, Map<String, Integer> numbers, @Nullable String fallback) {}
+
+    /**
+     * @param name the full name of the record or message; empty if it has none
+     * @param aliases its earlier full names
+     */
+    record Struct(String name, List<String> aliases, Map<String, Field> fields)
+            implements ValueType {
 
         public Struct {
             fields = Collections.unmodifiableMap(fields);
+        }
+
+        /** Whether this is the same record as an older one, perhaps renamed. */
+        boolean succeeds(Struct old) {
+            return !old.name.isEmpty() && (name.equals(old.name) || aliases.contains(old.name));
         }
 
         @Override

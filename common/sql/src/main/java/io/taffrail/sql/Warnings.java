@@ -43,6 +43,12 @@ final class Warnings {
                 path, "");
     }
 
+    void addTruncated(String path) {
+        count(
+                "%,d values of %2$s are truncated to microseconds. Read their digits with %2$s::VARCHAR.",
+                path, "");
+    }
+
     void addOmittedFields(String path) {
         count(
                 "%,d values of %2$s have fields that its type omits. Read them with value->'$.%2$s'.",
@@ -52,6 +58,11 @@ final class Warnings {
     static String mixedTypes(String path) {
         return path
                 + " has values of different types, which are compared as text. To compare numbers, use try_cast(… AS DOUBLE).";
+    }
+
+    static String listIndex(String path) {
+        return "%s[1] is the first element of the list. To count from 0 as JSON does, use %<s->0."
+                .formatted(path);
     }
 
     /** The warning for a field that has no column because another name hides it. */

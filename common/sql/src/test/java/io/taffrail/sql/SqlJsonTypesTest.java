@@ -36,7 +36,7 @@ class SqlJsonTypesTest {
 
         assertThat(
                         lines(
-                                "SELECT a, a.b->>0, a->>'n', a->'b'->1, json_keys(a), t.a.s->>'$', json_array_length(l),"
+                                "SELECT a::JSON, a.b->>0, a->>'n', a->'b'->1, json_keys(a), t.a.s->>'$', json_array_length(l),"
                                         + " l->>'$[0].id' FROM t WHERE \"offset\" = 0"))
                 .containsExactly(
                         "[{'b':[1.10,9007199254740993,'ü'],'n':9,'s':'x'},'1.1','9',9007199254740993,['b','n','s'],'x',1,'7']");
@@ -57,16 +57,15 @@ class SqlJsonTypesTest {
         assertThat(lines("SELECT \"offset\" FROM t WHERE pay::TEXT = '{\"eur\":1}'"))
                 .containsExactly("[1]");
         assertThat(lines("SELECT max(pay.card::VARCHAR) FROM t")).containsExactly("['visa']");
-        assertThat(lines("SELECT unnest(l) FROM t WHERE pay LIKE '%visa%'"))
-                .startsWith("[1]")
-                .hasSize(2);
+        assertThat(lines("SELECT unnest(l) FROM t WHERE pay LIKE '%visa%'")).containsExactly("[1]");
     }
 
     @Test
     void listsStartAtOneUnlessTheStatementUsesIndexZero() {
         put("{'items':[{'id':7},{'id':8}]}");
 
-        assertThat(lines("SELECT items[1].id, len(items) FROM t")).containsExactly("[7,2]");
+        assertThat(lines("SELECT items[1].id, len(items) FROM t"))
+                .containsExactly("[7,2]", "t: " + Warnings.listIndex("items"));
         assertThat(lines("SELECT items[0].id, items[1].id FROM t"))
                 .satisfiesExactly(
                         row -> assertThat(row).isEqualTo("[7,8]"),
@@ -82,7 +81,6 @@ class SqlJsonTypesTest {
         assertThat(lines("SELECT hour(paid), due.day LIKE '2026%' FROM t"))
                 .containsExactly(
                         "[8,true]",
-                        "t: due.day is read as VARCHAR, because the statement cannot use it as DATE.",
                         "t: paid is read as TIMESTAMPTZ, because the statement cannot use it as VARCHAR.");
         assertThatThrownBy(() -> lines("SELECT hour(paid), missing FROM t"))
                 .isInstanceOf(SqlFailure.class);
@@ -140,12 +138,12 @@ class SqlJsonTypesTest {
     }
 
     @Test
-    void numbersThatTheSampleDoesNotShowAreReported() {
+    void numbersThatTheSampleDoesNotShowAreComparedAsNumbers() {
         put(Stream.generate(() -> "{'n':null,'a':{'m':null}}").limit(1_000).toArray(String[]::new));
         put("{'n':9,'a':{'m':9}}", "{'n':100,'a':{'m':100}}");
 
-        assertThat(lines("SELECT max(n) FROM t")).contains("t: " + Warnings.mixedTypes("n"));
-        assertThat(lines("SELECT max(a.m) FROM t").getLast()).startsWith("t: a.m has no value");
+        assertThat(lines("SELECT max(n) FROM t")).containsExactly("[100]");
+        assertThat(lines("SELECT max(a.m) FROM t")).containsExactly("[100]");
     }
 
     @Test

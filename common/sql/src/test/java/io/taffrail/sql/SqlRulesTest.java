@@ -30,6 +30,10 @@ class SqlRulesTest {
                 "LOAD httpfs",
                 "CALL pragma_version()",
                 "EXPLAIN ANALYZE CREATE TABLE t (a INT)",
+                "FROM enable_logging()",
+                "FROM query('FROM enable_logging()')",
+                "FROM query('FROM enable_' || 'logging()')",
+                "/* c */ EXPLAIN CREATE TABLE t (a INT)",
                 "SELECT 1; SELECT 2",
                 "SELECT 1) ; SELECT (2",
                 ""
@@ -48,6 +52,19 @@ class SqlRulesTest {
             })
     void stringsNamesAndCommentsAreNotStatements(String statement) {
         assertThat(rows(statement)).containsExactly(List.of(3L));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/* c */ EXPLAIN SELECT 1",
+                "-- c\nEXPLAIN /* d */ ANALYZE SELECT 1",
+                "SELECT 1e400",
+                "FROM query('SELECT 1')",
+                "PIVOT orders ON customer IN ('ada') USING count(*) GROUP BY key"
+            })
+    void unusualQueriesAreAccepted(String statement) {
+        assertThat(rows(statement)).isNotEmpty();
     }
 
     @Test

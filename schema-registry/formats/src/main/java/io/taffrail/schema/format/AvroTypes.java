@@ -44,7 +44,10 @@ record AvroTypes(TypeDescription description) {
             case BYTES -> text(BYTE + "*");
             case FIXED -> text(BYTE + "{" + schema.getFixedSize() + "}");
             case ENUM -> {
-                ObjectNode symbol = type("text");
+                ObjectNode symbol = type("text").put("name", schema.getFullName());
+                if (schema.getEnumDefault() != null) {
+                    symbol.put("default", schema.getEnumDefault());
+                }
                 schema.getEnumSymbols().forEach(symbol.putArray("symbols")::add);
                 yield symbol;
             }
@@ -96,6 +99,7 @@ record AvroTypes(TypeDescription description) {
 
     private ObjectNode record(Schema schema) {
         ObjectNode record = type("record").put("name", schema.getFullName());
+        schema.getAliases().forEach(record.withArrayProperty("aliases")::add);
         for (Schema.Field field : schema.getFields()) {
             ObjectNode described =
                     TypeDescription.field(record, field.name(), of(field.schema()))

@@ -82,7 +82,15 @@ record ProtoTypes(TypeDescription description) {
             case INT32, SINT32, SFIXED32, UINT32, FIXED32, INT64, SINT64, SFIXED64 -> type("long");
             case UINT64, FIXED64 -> type("unsigned_long");
             case FLOAT, DOUBLE -> type("double");
-            case STRING, BYTES, ENUM -> type("text");
+            case STRING, BYTES -> type("text");
+            case ENUM -> {
+                ObjectNode symbol = type("text");
+                ObjectNode numbers = symbol.putObject("numbers");
+                field.getEnumType()
+                        .getValues()
+                        .forEach(value -> numbers.put(value.getName(), value.getNumber()));
+                yield symbol;
+            }
             case MESSAGE, GROUP -> message(field.getMessageType());
         };
     }

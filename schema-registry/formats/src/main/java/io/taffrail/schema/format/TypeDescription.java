@@ -27,6 +27,9 @@ import tools.jackson.databind.node.ObjectNode;
  * To tell the branches of an Avro union apart, a type may limit its values with {@code bits},
  * {@code symbols} or a {@code pattern}, and a field is {@code nullable} or not.
  *
+ * <p>To resolve older records, an Avro record may have {@code aliases}, an Avro enum has a {@code
+ * name} and may have a {@code default}, and a Protobuf enum has the {@code numbers} of its symbols.
+ *
  * <p>Named types are expanded, and become {@code any} where that would exceed the limits.
  */
 public final class TypeDescription {
