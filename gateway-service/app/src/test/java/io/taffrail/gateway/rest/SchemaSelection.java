@@ -278,6 +278,24 @@ abstract class SchemaSelection {
                 other);
     }
 
+    @Test
+    void aKeyConditionFindsEveryVersionOfTheKey() throws Exception {
+        String topic = topic(4, false);
+        String id = "{\"name\":\"id\",\"type\":\"int\"}";
+        for (String more :
+                List.of("", ",{\"name\":\"r\",\"type\":\"string\",\"default\":\"eu\"}")) {
+            gateway.addSchema(topic + "-key", SchemaType.AVRO, record("K", id + more));
+            probe.post(
+                    "/topics/" + topic + "/records?mode=record",
+                    "application/x-ndjson",
+                    "{\"key\":{\"id\":1},\"value\":1}\n{\"key\":{\"id\":2},\"value\":2}");
+        }
+        for (String key : List.of("{\"id\":1}", "{\"r\":\"eu\", \"id\":1}")) {
+            assertThat(read(topic, "/records?search=" + HttpProbe.encoded("key=" + key), "value"))
+                    .containsExactly("1", "1");
+        }
+    }
+
     private void search(SchemaType type, String schema, String value, String matching, String other)
             throws Exception {
         String topic = topic(1, false);

@@ -5,7 +5,9 @@ import io.taffrail.gateway.filter.Condition.HeaderIs;
 import io.taffrail.gateway.filter.Condition.KeyIs;
 import io.taffrail.gateway.filter.Condition.KeyStartsWith;
 import io.taffrail.gateway.filter.Condition.ValueAt;
+import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.schema.DataDecoder;
+import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
@@ -26,6 +28,7 @@ public final class RecordMatcher {
     private final List<RecordTest> tests;
     private final DataDecoder keys;
     private final DataDecoder values;
+    private final KeyVersions keyVersions;
 
     /** One condition. */
     @FunctionalInterface
@@ -47,6 +50,12 @@ public final class RecordMatcher {
     public RecordMatcher(List<Condition> conditions, KnownSchemas schemas, String topic) {
         keys = DataDecoder.ofKeys(schemas, topic);
         values = DataDecoder.ofValues(schemas, topic);
+        keyVersions =
+                conditions.stream().anyMatch(KeyIs.class::isInstance)
+                                && KeyVersions.of(schemas, topic)
+                                        instanceof Answer.Given<KeyVersions>(var known)
+                        ? known
+                        : KeyVersions.NONE;
         anchors = new ArrayList<>();
         for (Condition condition : conditions) {
             for (String text : texts(condition)) {
@@ -113,11 +122,14 @@ public final class RecordMatcher {
             case KeyIs is -> {
                 List<ByteBuffer> forms =
                         KeyBytes.of(is.key()).stream().map(ByteBuffer::wrap).toList();
+                RecordTest isSame = sameKey(is.key());
                 yield record -> {
                     // A long can also be valid under a schema, so the stored bytes match too.
                     ByteBuffer key = record.key();
                     return key != null
-                            && (forms.contains(key) || forms.contains(keys.text(key, record)));
+                            && (forms.contains(key)
+                                    || forms.contains(keys.text(key, record))
+                                    || isSame.holds(record));
                 };
             }
             case Condition.KeyIsText is -> {
@@ -156,6 +168,18 @@ public final class RecordMatcher {
                 BytesTest test = near(has.text(), true, new TextSearch(has.text())::isIn);
                 yield record -> hasText(record, test);
             }
+        };
+    }
+
+    /** A key with a schema may omit defaults, and may be stored with any version. */
+    private RecordTest sameKey(String text) {
+        List<ByteBuffer> wanted =
+                keyVersions.forms(text.getBytes(StandardCharsets.UTF_8)).stream()
+                        .map(form -> keyVersions.identity(ByteBuffer.wrap(form), null))
+                        .toList();
+        return record -> {
+            ByteBuffer key = wanted.isEmpty() ? null : record.key();
+            return key != null && wanted.contains(keyVersions.identity(key, record));
         };
     }
 
