@@ -78,7 +78,9 @@ final class LineInput {
     private static boolean isPartOfJson(String line) {
         return line.equals("{")
                 || line.equals("[")
-                || (line.startsWith("{\"") && !line.endsWith("}"));
+                || (line.startsWith("{\"")
+                        && !line.endsWith("}")
+                        && line.chars().map(c -> c == '{' ? 1 : c == '}' ? -1 : 0).sum() > 0);
     }
 
     private static ProgressBar progress() {
