@@ -131,6 +131,11 @@ final class ColumnCopies {
         return reference.way().readsStored()
                 && reference.way() != Way.BECOMES_JSON
                 && !references.isDefined(reference.column())
+                // Index 0 makes all indexes of the column count from 0.
+                && references.all().stream()
+                        .noneMatch(other ->
+                                other.hasIndexZero()
+                                        && other.column().equalsIgnoreCase(reference.column()))
                 && references.all().stream().anyMatch(other -> isAffected(other, reference))
                 && sources(reference.select().path("from_table"), reference.table())
                         .anyMatch(source -> changesType(reference, source));

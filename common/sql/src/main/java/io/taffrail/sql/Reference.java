@@ -52,6 +52,16 @@ record Reference(
         return path.getFirst();
     }
 
+    boolean needsType() {
+        return way == Way.TYPED || way == Way.COMPARED || path.size() > 1 && !way.readsStored();
+    }
+
+    boolean hasIndexZero() {
+        return indexes.stream()
+                .map(index -> index.path("value").path("value"))
+                .anyMatch(index -> index.isNumber() && index.asLong(1) == 0);
+    }
+
     Reference with(String column, Way other) {
         var renamed = new ArrayList<>(path);
         renamed.set(0, column);

@@ -19,7 +19,7 @@ final class References {
     /** The functions whose first argument is a JSON document. */
     private static final Pattern JSON_FUNCTION =
             Pattern.compile(
-                    "->>?|json|from_json(_strict)?|json_(array_length|contains|each|exists|extract\\w*|keys"
+                    "->>?|(to_)?json|from_json(_strict)?|json_(array_length|contains|each|exists|extract\\w*|keys"
                             + "|merge_patch|pretty|structure|transform(_strict)?|tree|type|valid|value)");
 
     /** LIKE, ILIKE, GLOB and regular expressions. */
@@ -46,6 +46,9 @@ final class References {
     /** The names that the statement defines, and the references in their definitions. */
     private final Map<String, List<Reference>> definitions = new HashMap<>();
 
+    /** The paths that are result columns under another name. */
+    private final Map<String, List<Reference>> aliases = new HashMap<>();
+
     References(JsonNode statement) {
         StatementParser.objects(statement)
                 .filter(node -> !node.has("class"))
@@ -55,6 +58,7 @@ final class References {
                 });
         outermost = statement.path("statements").path(0).path("node");
         visit(outermost, Way.TYPED, outermost);
+        followAliases();
         followDefinitions();
     }
 
@@ -83,6 +87,30 @@ final class References {
         return text.asString("").toLowerCase(Locale.ROOT);
     }
 
+    /** A cast of an alias is a cast of the path that it names. */
+    private void followAliases() {
+        for (Reference use : List.copyOf(all)) {
+            if (!use.way().readsStored() || use.way() == Way.BECOMES_JSON) {
+                continue;
+            }
+            for (Reference source :
+                    aliases.getOrDefault(use.column().toLowerCase(Locale.ROOT), List.of())) {
+                all.add(
+                        new Reference(
+                                source.table(),
+                                Stream.concat(source.path().stream(), use.path().stream().skip(1))
+                                        .toList(),
+                                Stream.concat(
+                                                source.indexes().stream(),
+                                                use.indexes().stream().skip(1))
+                                        .toList(),
+                                use.way(),
+                                source.select(),
+                                -1));
+            }
+        }
+    }
+
     /** A JSON operator on an alias reads what the alias stands for. */
     private void followDefinitions() {
         Set<String> followed = new HashSet<>();
@@ -90,7 +118,16 @@ final class References {
             Reference each = all.get(i);
             String name = each.column().toLowerCase(Locale.ROOT);
             if ((each.way() == Way.JSON || each.way() == Way.BECOMES_JSON) && followed.add(name)) {
-                becomeJson(definitions.getOrDefault(name, List.of()));
+                List<Reference> sources = definitions.getOrDefault(name, List.of());
+                becomeJson(sources);
+                if (all.stream()
+                        .anyMatch(other ->
+                                other.column().equalsIgnoreCase(name) && other.needsType())) {
+                    // The warning that the types are lost belongs to the topic's column.
+                    sources.stream()
+                            .filter(source -> !source.way().readsStored())
+                            .forEach(source -> all.add(source.with(source.column(), Way.COMPARED)));
+                }
             }
         }
     }
@@ -172,6 +209,11 @@ final class References {
         all.add(
                 new Reference(
                         table, path, indexes, way, select, start.path("query_location").asInt(-1)));
+        String alias = lowerCase(node.path("alias"));
+        if (!alias.isEmpty() || way == Way.PASSED && path.size() > 1) {
+            String name = alias.isEmpty() ? path.getLast().toLowerCase(Locale.ROOT) : alias;
+            aliases.computeIfAbsent(name, _ -> new ArrayList<>()).add(all.getLast());
+        }
         return true;
     }
 

@@ -77,7 +77,7 @@ class SqlStoredValuesTest {
                     .containsExactly("['2024-03-01T23:30:00-05:00','9',false]");
         }
         assertThat(lines("WITH c AS (SELECT pay AS p FROM r WHERE id = 1) SELECT p->>'eur' FROM c"))
-                .containsExactly("['9']");
+                .startsWith("['9']");
         assertThat(lines("SELECT arg_min(pay, id)->>'eur' FROM r")).containsExactly("['9']");
         assertThat(lines("SELECT pay->>'eur' FROM r WHERE id = 1 GROUP BY pay"))
                 .startsWith("['9']");
@@ -89,6 +89,21 @@ class SqlStoredValuesTest {
                         lines("SELECT max(pay.eur), max(pay->>'card') FROM (SELECT pay FROM r)")
                                 .getLast())
                 .startsWith("r: pay is read as stored JSON in the whole statement");
+    }
+
+    @Test
+    void typedUsesOfAComputedDocumentAreReported() {
+        assertThat(
+                        lines(
+                                        "SELECT max(p.eur), max(p->>'card') FROM (SELECT first(pay) AS p FROM r GROUP BY id)")
+                                .getLast())
+                .startsWith("r: pay is read as stored JSON in the whole statement");
+    }
+
+    @Test
+    void indexZeroAppliesToAllUsesOfAList() {
+        assertThat(lines("SELECT tags[0]->>'$', tags[1] FROM r WHERE id = 1"))
+                .startsWith("['a','b']");
     }
 
     @Test
@@ -125,6 +140,17 @@ class SqlStoredValuesTest {
                 .containsExactly("[100.0]");
         assertThat(lines("SELECT pay.at::DATE FROM r ORDER BY pay.at"))
                 .containsExactly("['2024-03-02']", "['2024-03-01']", "['2024-03-02']");
+    }
+
+    @Test
+    void aCastOfAnAliasReadsTheStoredText() {
+        for (String query :
+                List.of(
+                        "SELECT min(paid::DATE) FROM (SELECT pay.at AS paid FROM r)",
+                        "SELECT min(\"at\"::DATE) FROM (SELECT pay.at FROM r)",
+                        "SELECT min(p.at::DATE) FROM (SELECT pay AS p FROM r)")) {
+            assertThat(lines(query)).as(query).startsWith("['2024-03-01']");
+        }
     }
 
     @Test
