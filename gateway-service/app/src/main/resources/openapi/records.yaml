@@ -53,6 +53,8 @@ paths:
       description: Appends the body as one record, each line of NDJSON, or each row of CSV with mode=csv. A header Kafka-Header-NAME becomes a
         record header, and ce-NAME an attribute of a CloudEvent.
       parameters:
+      - {name: Kafka-Header-NAME, in: header, description: A record header. Replace NAME with its name., schema: {type: string}}
+      - {name: ce-NAME, in: header, description: An attribute of a CloudEvent in binary mode. Replace NAME with its name., schema: {type: string}}
       - name: key
         in: query
         description: The key of every record.
@@ -311,6 +313,9 @@ paths:
       description: Each text frame is one record's value.
       parameters:
       - {$ref: '#/components/parameters/acks'}
+      - {name: from, in: query, deprecated: true, description: Has no effect on this route., schema: {type: string}}
+      - {name: format, in: query, deprecated: true, description: Has no effect on this route., schema: {type: string}}
+      - {name: isolation, in: query, deprecated: true, description: Has no effect on this route., schema: {type: string}}
       responses:
         '101': {description: The connection is now a WebSocket.}
         '404': {description: No such topic or partition.}

@@ -23,9 +23,11 @@ import io.taffrail.kernel.Release;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.springdoc.core.customizers.OpenApiCustomizer;
@@ -126,6 +128,13 @@ public final class ApiDescription implements OpenApiCustomizer {
 
     private static void complete(OpenAPI api, Route route, Operation operation) {
         operation.setOperationId(operationId(route));
+        if (operation.getParameters() != null) {
+            operation.setParameters(
+                    new ArrayList<>(
+                            operation.getParameters().stream()
+                                    .map(each -> resolve(api, each))
+                                    .toList()));
+        }
         VARIABLE.matcher(route.pattern())
                 .results()
                 .map(match -> match.group(1))
@@ -149,6 +158,18 @@ public final class ApiDescription implements OpenApiCustomizer {
                 response.setContent(errors());
             }
         });
+    }
+
+    /** Programs that read the document of an earlier release expect no references here. */
+    private static Parameter resolve(OpenAPI api, Parameter parameter) {
+        String reference = parameter.get$ref();
+        return reference == null
+                ? parameter
+                : Objects.requireNonNull(
+                        api.getComponents()
+                                .getParameters()
+                                .get(reference.substring(reference.lastIndexOf('/') + 1)),
+                        reference);
     }
 
     /** Springdoc gives an annotated error the content of the success response. */
@@ -225,16 +246,13 @@ public final class ApiDescription implements OpenApiCustomizer {
     }
 
     private static void addIfAbsent(Operation operation, Parameter parameter) {
-        String reference = "#/components/parameters/" + parameter.getName();
+
         boolean isPresent =
                 operation.getParameters() != null
                         && operation.getParameters().stream()
                                 .anyMatch(each ->
-                                        each.get$ref() == null
-                                                ? parameter.getName().equals(each.getName())
-                                                        && parameter.getIn().equals(each.getIn())
-                                                : each.get$ref().equals(reference)
-                                                        && parameter instanceof QueryParameter);
+                                        parameter.getName().equals(each.getName())
+                                                && parameter.getIn().equals(each.getIn()));
         if (!isPresent) {
             operation.addParametersItem(parameter);
         }
