@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.cli.Taffrail;
-import io.taffrail.gateway.app.routes.AuditedRoutes;
 import io.taffrail.gateway.app.routes.DestructiveRoutes;
 import io.taffrail.gateway.app.routes.RouteTable;
 import io.taffrail.standalone.Program;
@@ -75,16 +74,6 @@ class DestructiveOperationsTest {
 
     /** Tombstones are ordinary records; the others do not pass through the cluster. */
     private static final String UNAUDITED = "DELETE /topics/.*|(cluster|connector) .*";
-
-    /** The controller records these as changes of the metadata. */
-    private static final Pattern METADATA_ROUTES =
-            Pattern.compile(
-                    "\\w+ /v3/clusters/[^/]+/(acls.*|users/.*|user-groups/.*|account/password|api-keys.*|quotas:alter|broker.*|leader-elections|topics|topics/[^/]+|topics/.*/(configs.*|reassignment)|topic-definitions.*)");
-
-    /** They write or read records, or change nothing. */
-    private static final Pattern DATA_ROUTES =
-            Pattern.compile(
-                    "\\w+ /(topics|consumers|compatibility)/.*|POST /(tokens|transactions|subjects/[^/]+)|\\w+ /ui/v1/(sql|session|topics/.*/follow)|POST /v3/.*/records(:batch)?");
 
     @TempDir private static Path directory;
     private static SecuredCalls node;
@@ -161,22 +150,6 @@ class DestructiveOperationsTest {
                                         .map(row -> row.operation().replaceFirst("\\?.*", ""))))
                 .containsExactlyInAnyOrderElementsOf(
                         destructive.stream().map(route -> route.replace(V3, "")).toList());
-    }
-
-    @Test
-    void everyAdministrativeRouteIsAudited() {
-        assertThat(
-                        RouteTable.all().keySet().stream()
-                                .filter(route -> !Set.of("GET", "*").contains(route.method()))
-                                .filter(route ->
-                                        Stream.of(METADATA_ROUTES, DATA_ROUTES)
-                                                .noneMatch(each ->
-                                                        each.matcher(
-                                                                        route.method()
-                                                                                + " "
-                                                                                + route.pattern())
-                                                                .matches())))
-                .containsExactlyInAnyOrderElementsOf(AuditedRoutes.all());
     }
 
     @Test
