@@ -20,12 +20,19 @@ final class BrokerHealth implements HealthIndicator {
         boolean accepts =
                 node != null && node.ready().isDone() && !node.ready().isCompletedExceptionally();
         if (node == null || !accepts) {
-            return Health.outOfService().withDetail("reason", "not registered yet").build();
+            return Health.outOfService()
+                    .withDetail(
+                            "reason",
+                            "it is not registered with a controller yet, or is still opening its logs")
+                    .build();
         }
         int behind = catchingUp.remaining(node.image(), node.nodeId());
         if (behind > 0) {
             return Health.outOfService()
-                    .withDetail("reason", "its replicas are not in sync yet")
+                    .withDetail(
+                            "reason",
+                            behind
+                                    + " of its replicas are not in sync yet; they need a reachable leader")
                     .withDetail("partitions", behind)
                     .build();
         }

@@ -7,6 +7,10 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 /** Up while the metadata log has a leader: without a leader no metadata can change. */
 public final class ControllerHealth implements HealthIndicator {
 
+    private static final String NO_LEADER =
+            "the quorum has no leader. A majority of its controllers, and all of them at the first start, must be running"
+                    + " and reachable at the addresses in taffrail.controller.peers, with the same security settings";
+
     private final MetadataLog log;
 
     ControllerHealth(MetadataLog log) {
@@ -15,7 +19,8 @@ public final class ControllerHealth implements HealthIndicator {
 
     @Override
     public Health health() {
-        Health.Builder health = log.leaderId() >= 0 ? Health.up() : Health.down();
+        Health.Builder health =
+                log.leaderId() >= 0 ? Health.up() : Health.down().withDetail("reason", NO_LEADER);
         return health.withDetail("leader", log.leaderId())
                 .withDetail("isLeader", log.isLeader())
                 .withDetail("appliedIndex", log.image().appliedIndex())

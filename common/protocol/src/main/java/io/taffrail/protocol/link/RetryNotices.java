@@ -1,14 +1,17 @@
 package io.taffrail.protocol.link;
 
+import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.client.NodeAddress;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Logs why a controller is not used, once for each controller and reason: one may be away for long,
- * and another not lead. On the link's loop.
+ * and another not lead. If none can be used for 30 s, it warns once a minute. On the link's loop.
  */
 final class RetryNotices {
 
@@ -20,9 +23,14 @@ final class RetryNotices {
     /** Controllers that are started together with this node need some time. */
     private static final long QUIET_MS = 30_000;
 
+    private static final long WARN_EVERY_MS = 60_000;
+
     private final Set<String> told = new HashSet<>();
+    private final Map<NodeAddress, String> latest = new LinkedHashMap<>();
+    private long warnAtMs;
 
     void onRetry(NodeAddress controller, String why, long retryMs) {
+        warnIfLasting(controller, why);
         if (told.size() < TOLD_MAX && told.add(controller + " " + why)) {
             LOG.info("controller {} {}; retrying every {} ms", controller, why, retryMs);
         }
@@ -32,11 +40,30 @@ final class RetryNotices {
     void onUnknown(int attempt, NodeAddress controller, String why, long retryMs) {
         if (attempt * retryMs > QUIET_MS) {
             onRetry(controller, why, retryMs);
+        } else {
+            warnIfLasting(controller, why);
+        }
+    }
+
+    private void warnIfLasting(NodeAddress controller, String why) {
+        long nowMs = Clock.system().nanoTime() / 1_000_000;
+        if (latest.isEmpty()) {
+            warnAtMs = nowMs + QUIET_MS;
+        }
+        latest.put(controller, "controller " + controller + " " + why);
+        if (nowMs >= warnAtMs) {
+            warnAtMs = nowMs + WARN_EVERY_MS;
+            LOG.warn(
+                    "this node cannot join the cluster: {}. Check that a majority of the controllers is running at these"
+                            + " addresses, with the same security settings. To secure a running cluster, set"
+                            + " taffrail.security.transition=true",
+                    String.join("; ", latest.values()));
         }
     }
 
     /** What is wrong from now on is logged again. */
     void reset() {
         told.clear();
+        latest.clear();
     }
 }

@@ -1,6 +1,7 @@
 package io.taffrail.service.start;
 
 import io.taffrail.kernel.Release;
+import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.OwnProcess;
 import io.taffrail.service.settings.ConfigOption;
 import io.taffrail.service.settings.Service;
@@ -93,7 +94,9 @@ public final class ServiceStart {
                             Stream.concat(arguments.stream(), settings.asArguments().stream())
                                     .toArray(String[]::new));
             Runtime.getRuntime().removeShutdownHook(endAtOnce);
-            UnknownProperties.of(running, settings).forEach(LOG::warn);
+            UnknownProperties.of(running, settings, arguments, System.getenv().keySet())
+                    .forEach(LOG::warn);
+            ReadinessLog.watch(running, Clock.system());
             watchWebServer();
             return running;
         } catch (SpringApplication.AbandonedRunException e) {

@@ -17,7 +17,11 @@ public final class GatewayHealth implements HealthIndicator {
 
     @Override
     public Health health() {
-        var health = lifecycle.isReady() ? Health.up() : Health.outOfService();
+        var health =
+                lifecycle.isReady()
+                        ? Health.up()
+                        : Health.outOfService()
+                                .withDetail("reason", "it is not registered with a controller yet");
         return health.withDetail("cluster", cluster.image().clusterId())
                 .withDetail("metadataIndex", cluster.image().appliedIndex())
                 .build();
