@@ -1,7 +1,10 @@
 package io.taffrail.service;
 
+import java.security.GeneralSecurityException;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.Ssl;
@@ -45,10 +48,26 @@ public final class WebServerTls
         return ssl.getBundle() == null && ssl.getCertificate() != null ? BUNDLE : ssl.getBundle();
     }
 
-    /** For connections to other gateways, whose certificates have the same issuer; null without. */
+    /**
+     * For connections to other gateways, which have the same certificate or issuer; null without
+     * TLS.
+     */
     public @Nullable SSLContext ofClient() {
         Ssl ssl = server.getSsl();
         String bundle = ssl == null || !ssl.isEnabled() ? null : bundle(ssl);
-        return bundle == null ? null : bundles.getBundle(bundle).createSslContext();
+        if (bundle == null) {
+            return null;
+        }
+        SslBundle own = bundles.getBundle(bundle);
+        var trust = new PeerTrust(own);
+        bundles.addBundleUpdateHandler(bundle, trust::update);
+        try {
+            SSLContext context = SSLContext.getInstance(own.getProtocol());
+            context.init(own.getManagers().getKeyManagers(), new TrustManager[] {trust}, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(
+                    "SSL bundle " + bundle + " cannot be used: " + e.getMessage(), e);
+        }
     }
 }

@@ -22,11 +22,14 @@ import io.taffrail.gateway.origin.OriginFilter;
 import io.taffrail.gateway.stream.Subscriptions;
 import io.taffrail.gateway.table.Tables;
 import io.taffrail.gateway.tomcat.GatewayHttpProtocol;
+import io.taffrail.gateway.tomcat.PlaintextValve;
 import io.taffrail.gateway.ws.OpenSockets;
 import io.taffrail.protocol.access.AuditTrail;
 import io.taffrail.protocol.server.NetworkWarning;
 import io.taffrail.service.HttpTlsConfiguration;
 import io.taffrail.service.ScrapeConfiguration;
+import java.util.stream.Stream;
+import org.apache.catalina.Valve;
 import org.apache.coyote.http11.AbstractHttp11Protocol;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroupsPostProcessor;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
@@ -37,6 +40,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.PropertySource;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 import org.springframework.web.filter.ForwardedHeaderFilter;
 import org.springframework.web.filter.ServerHttpObservationFilter;
 import org.springframework.web.filter.UrlHandlerFilter;
@@ -132,6 +136,28 @@ public class GatewayWebConfiguration {
                     http.setConnectionUploadTimeout(UPLOAD_TIMEOUT_MS);
                     // Filters in a query need no escapes for these characters.
                     http.setRelaxedQueryChars("|{}[]\"<>^`\\");
+                }
+            });
+        };
+    }
+
+    /** While a cluster is being secured, HTTP clients change to HTTPS in any order. */
+    @Bean
+    WebServerFactoryCustomizer<TomcatServletWebServerFactory> plaintextInTransition(
+            Environment environment) {
+        return factory -> {
+            if (!environment.getProperty(SignInConfiguration.TRANSITION, Boolean.class, false)) {
+                return;
+            }
+            // First, so that the headers of a trusted proxy take precedence.
+            factory.setEngineValves(
+                    Stream.<Valve>concat(
+                                    Stream.of(new PlaintextValve()),
+                                    factory.getEngineValves().stream())
+                            .toList());
+            factory.addConnectorCustomizers(connector -> {
+                if (connector.getProtocolHandler() instanceof GatewayHttpProtocol http) {
+                    http.acceptPlaintext();
                 }
             });
         };

@@ -46,6 +46,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.web.HttpRequestHandler;
 
 /** The servlets that produce, read and stream records. */
@@ -306,6 +307,7 @@ class RecordsConfiguration {
             Subscriptions subscriptions,
             SignIn signIn,
             WebServerTls tls,
+            Environment environment,
             BodyReader bodies) {
         var servlet =
                 new ConsumersServlet(
@@ -314,6 +316,8 @@ class RecordsConfiguration {
                         config.nodeId(),
                         signIn.proofs(),
                         tls.ofClient(),
+                        environment.getProperty(
+                                SignInConfiguration.TRANSITION, Boolean.class, false),
                         bodies);
         return new ServletRegistrationBean<>(servlet, "/consumers", "/consumers/*");
     }

@@ -40,7 +40,7 @@ import org.springframework.web.servlet.handler.MappedInterceptor;
 class SignInConfiguration {
 
     /** The setting of all listeners for the time in which a running cluster is being secured. */
-    private static final String TRANSITION = "taffrail.security.transition";
+    static final String TRANSITION = "taffrail.security.transition";
 
     @Bean
     CallerRights callerRights(NodeAccess rules, ClusterMetadata metadata, GatewayTime time) {

@@ -128,6 +128,41 @@ class HttpsTest {
         }
     }
 
+    @Test
+    void inTransitionThePortAlsoServesPlaintext() throws Exception {
+        TestCertificate own = TestCertificate.make(folder, "transition", "/CN=transition");
+        var settings = new HashMap<>(own.ofServer());
+        settings.put("taffrail.security.transition", "true");
+        String text = "x".repeat(200_000);
+        try (SecuredGateway both = SecuredGateway.start(settings);
+                HttpClient client = client(own)) {
+            both.gateway().cluster().addTopic("orders", 1);
+            for (String tls : new String[] {"", "s"}) {
+                String topic = tls + "://localhost:" + both.gateway().port() + "/topics/orders";
+                BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+                WebSocket socket =
+                        client.newWebSocketBuilder()
+                                .buildAsync(
+                                        URI.create("ws" + topic + "/ws?from=earliest"),
+                                        new Listener(heard))
+                                .join();
+
+                var post =
+                        HttpRequest.newBuilder(URI.create("http" + topic + "/records"))
+                                .POST(BodyPublishers.ofString(text + tls))
+                                .build();
+                assertThat(client.send(post, BodyHandlers.ofString()).statusCode()).isEqualTo(201);
+
+                String frame = "";
+                while (!frame.contains(text + tls)) {
+                    frame = String.valueOf(heard.poll(SOON.toSeconds(), TimeUnit.SECONDS));
+                    assertThat(frame).isNotEqualTo("null");
+                }
+                socket.abort();
+            }
+        }
+    }
+
     private static final class Listener implements WebSocket.Listener {
 
         private final BlockingQueue<String> heard;

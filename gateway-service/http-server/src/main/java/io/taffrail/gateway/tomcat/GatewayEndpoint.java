@@ -7,6 +7,8 @@ import org.apache.tomcat.util.net.SocketBufferHandler;
 /** Gives each connection {@link ReleasableBuffers}. */
 final class GatewayEndpoint extends NioEndpoint {
 
+    private volatile boolean acceptsPlaintext;
+
     GatewayEndpoint() {
         // A socket's writer may be a moment behind its end. A channel that had gone to another
         // connection by then would take the writer's bytes there.
@@ -15,9 +17,16 @@ final class GatewayEndpoint extends NioEndpoint {
 
     @Override
     protected NioChannel createChannel(SocketBufferHandler buffer) {
-        return super.createChannel(
+        var buffers =
                 new ReleasableBuffers(
                         getSocketProperties().getAppReadBufSize(),
-                        getSocketProperties().getAppWriteBufSize()));
+                        getSocketProperties().getAppWriteBufSize());
+        return acceptsPlaintext && isSSLEnabled()
+                ? new OptionalTlsChannel(buffers, this)
+                : super.createChannel(buffers);
+    }
+
+    void acceptPlaintext() {
+        acceptsPlaintext = true;
     }
 }

@@ -29,4 +29,9 @@ public final class GatewayHttpProtocol extends Http11NioProtocol {
                 && (path.startsWith("/ui/") || path.startsWith("/v3/"))
                 && super.useCompression(request, response);
     }
+
+    /** Also serves HTTP on an HTTPS port. Needs a {@link PlaintextValve}. */
+    public void acceptPlaintext() {
+        ((GatewayEndpoint) getEndpoint()).acceptPlaintext();
+    }
 }

@@ -47,6 +47,7 @@ public final class ConsumersServlet extends HttpServlet {
      * @param nodeId the id of this gateway, which is left out when other gateways are asked
      * @param proofs tell other gateways whose requests they answer
      * @param tls how to encrypt requests to them; null where HTTP is not encrypted
+     * @param isTransition whether other gateways may not use TLS yet
      */
     public ConsumersServlet(
             PullConsumers consumers,
@@ -54,10 +55,11 @@ public final class ConsumersServlet extends HttpServlet {
             int nodeId,
             CallerProofs proofs,
             @Nullable SSLContext tls,
+            boolean isTransition,
             BodyReader bodies) {
         this.consumers = consumers;
         this.endpoint = new ConsumerEndpoint(subscriptions);
-        this.peers = new PeerGateways(subscriptions::image, nodeId, proofs, tls);
+        this.peers = new PeerGateways(subscriptions::image, nodeId, proofs, tls, isTransition);
         this.bodies = bodies;
     }
 

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,7 @@ final class PeerGateways {
     private final int nodeId;
     private final CallerProofs proofs;
     private final String scheme;
+    private final boolean mayFallBack;
     private final HttpClient client;
 
     /** The gateway that had a consumer the last time, to be asked first. */
@@ -73,12 +75,15 @@ final class PeerGateways {
 
     /**
      * @param tls how to encrypt, as all gateways do then; null without
+     * @param isTransition whether other gateways may not use TLS yet
      */
     PeerGateways(
             Supplier<MetadataImage> image,
             int nodeId,
             CallerProofs proofs,
-            @Nullable SSLContext tls) {
+            @Nullable SSLContext tls,
+            boolean isTransition) {
+        this.mayFallBack = isTransition && tls != null;
         this.image = image;
         this.nodeId = nodeId;
         this.proofs = proofs;
@@ -120,7 +125,7 @@ final class PeerGateways {
                     body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
             HttpResponse<InputStream> answer;
             try {
-                answer = client.send(request.build(), BodyHandlers.ofInputStream());
+                answer = send(request.build(), BodyHandlers.ofInputStream());
             } catch (IOException e) {
                 unreached = "gateway " + gateway.id() + " " + inWords(e);
                 continue;
@@ -159,11 +164,27 @@ final class PeerGateways {
         }
     }
 
+    private <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> body)
+            throws IOException, InterruptedException {
+        try {
+            return client.send(request, body);
+        } catch (SSLException e) {
+            // Only this failure shows that the peer has no TLS, and has not seen the request.
+            if (!mayFallBack || !String.valueOf(e.getMessage()).contains("plaintext connection")) {
+                throw e;
+            }
+            URI plain = URI.create(request.uri().toString().replaceFirst("https", "http"));
+            return client.send(
+                    HttpRequest.newBuilder(request, (_, _) -> true).uri(plain).build(), body);
+        }
+    }
+
     private static String inWords(IOException e) {
         return switch (e) {
             case HttpConnectTimeoutException _ -> "is not accepting connections";
             case HttpTimeoutException _ -> "did not respond in time";
             case ConnectException _ -> "is not accepting connections";
+            case SSLException _ -> "failed the TLS handshake (" + e.getMessage() + ")";
             default -> "closed the connection";
         };
     }
@@ -210,7 +231,7 @@ final class PeerGateways {
             HttpRequest.Builder request = request(gateway, target, CONNECT).GET();
             prove(call, request);
             try {
-                int status = client.send(request.build(), BodyHandlers.discarding()).statusCode();
+                int status = send(request.build(), BodyHandlers.discarding()).statusCode();
                 if (status == 200) {
                     return true;
                 }
