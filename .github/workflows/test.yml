@@ -30,6 +30,13 @@ jobs:
           restore-keys: maven-
       - if: github.event_name != 'schedule'
         run: ./test
+      # ./test --swarm installs Helm and the Kubernetes API server with it.
+      - if: github.event_name == 'schedule'
+        run: apt-get update -qq && apt-get install -y -qq --no-install-recommends ca-certificates curl bzip2
+      - if: github.event_name == 'schedule'
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - if: github.event_name == 'schedule'
         run: ./test --swarm
       - if: failure()

@@ -48,6 +48,20 @@ check_client_programs() {
   find_chromium || lacks Chromium chromium chromium chromium - 'install Chrome or Chromium, and set CHROMIUM to its path'
 }
 
+has_kubernetes() { has helm && has kubectl && has kube-apiserver && has etcd; }
+
+# Distributions have no package of kube-apiserver, so these come from conda-forge.
+check_kubernetes_programs() {
+  kubernetes=${XDG_CACHE_HOME:-$HOME/.cache}/taffrail/kubernetes
+  set -- micromamba create -y -q -p "$kubernetes" --override-channels -c conda-forge kubernetes-helm kubernetes-client kubernetes-server etcd
+  export PATH="$PATH:$kubernetes/bin"
+  if ! has_kubernetes && has micromamba; then
+    echo "test: installing Helm, kubectl, kube-apiserver and etcd in $kubernetes" >&2
+    "$@" >/dev/null </dev/null || true
+  fi
+  has_kubernetes || lacks 'Helm, kubectl, kube-apiserver and etcd' - - - - "add them to PATH, or install micromamba and run: $*"
+}
+
 check_test_programs() {
   has bash || lacks bash bash bash bash bash
   has openssl || lacks openssl openssl openssl openssl openssl
@@ -61,6 +75,7 @@ check_test_programs() {
     has dash || lacks dash dash dash dash dash
     has busybox || lacks BusyBox busybox busybox busybox -
   fi
+  if [ "$mode" = swarm ] && [ "$(uname -s)" = Linux ]; then check_kubernetes_programs; fi
   # Only root can install the Debian package and start a container engine. Other users skip these tests, and the summary says so.
   [ "$package_manager" = apt-get ] || return 0
   if [ "$mode" = swarm ]; then has lintian || lacks lintian lintian - - -; fi

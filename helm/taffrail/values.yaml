@@ -21,8 +21,10 @@ settings:
   offsets.topic.replication.factor: "3"
 
 controller:
-  # Fixed when the cluster is first installed: 1, 3 or 5. Three controllers tolerate one failure, five tolerate two.
+  # 1, 3 or 5. Three controllers tolerate one failure, five tolerate two. A running release can change between 3 and 5.
   replicas: 3
+  # The ids that `taffrail controller remove` has removed. An upgrade that would stop any other controller fails.
+  removed: []
   heap: 256m
   directMemory: 128m
   resources:
@@ -40,6 +42,8 @@ controller:
 
 broker:
   replicas: 3
+  # The ids that `taffrail broker decommission` has removed. An upgrade that would stop any other broker fails.
+  removed: []
   heap: 512m
   directMemory: 1g
   # Memory that the JVM does not use serves as page cache for consumers.
@@ -56,6 +60,9 @@ broker:
 
 gateway:
   replicas: 2
+  # By default, gateways are a Deployment, or a StatefulSet with external.enabled or security.enabled. StatefulSet always selects the latter.
+  # Both runs the two side by side, so that a running release can switch without downtime.
+  kind: ""
   heap: 512m
   directMemory: 512m
   # SQL queries can use up to 770 MB of the limit: two processes, each with 256 MB plus a quarter of the heap.
@@ -114,12 +121,16 @@ external:
   advertised:
     broker: "broker-{index}.kafka.example.org:9092"
     gateway: "gateway-{index}.kafka.example.org:9092"
-  # With type NodePort: the port of the first broker and of the first gateway; each additional pod uses the next port.
+  # The host name or IP address of the service NAME-external-bootstrap, which is added to the certificate.
+  bootstrapHost: ""
+  # With type NodePort: the port of the first broker and of the first gateway; each additional pod uses the next port. With 0, Kubernetes chooses the bootstrap port.
   nodePorts:
+    bootstrap: 0
     broker: 30100
     gateway: 30200
   # {index} is the pod's ordinal here too, as in external-dns.alpha.kubernetes.io/hostname: "broker-{index}.kafka.example.org".
   annotations:
+    bootstrap: {}
     broker: {}
     gateway: {}
 
@@ -131,12 +142,14 @@ tls:
   certManager:
     enabled: false
     issuer: {name: "", kind: Issuer}
-    # DNS names in addition to the service's.
+    # Names in addition to those of the services and, with security.enabled, the pods and the external addresses.
     dnsNames: []
 
 # Encryption, authentication and authorization on all listeners (docs/guides/security.md). Requires tls.enabled. Gateways become a StatefulSet, because the certificate lists their names.
 security:
   enabled: false
+  # Also accepts clients and nodes without TLS or credentials, while a running release is secured (docs/guides/kubernetes-operations.md).
+  transition: false
   # A secret with the files node.secret and first-users, which `taffrail secure` writes to the security directory.
   secretName: ""
   # Users with full access. Include the first user.

@@ -58,3 +58,18 @@ helm.sh/chart: {{ printf "%s-%s" (index . 0).Chart.Name (index . 0).Chart.Versio
 {{- define "taffrail.bootstrap" -}}
 {{ include "taffrail.name" . }}-bootstrap.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}:9092
 {{- end -}}
+
+{{/* The host names and IP addresses that external Kafka clients connect to, separated by spaces. */}}
+{{- define "taffrail.externalHosts" -}}
+{{- $hosts := list (default "" .Values.external.bootstrapHost) -}}
+{{- range $kind := list "broker" "gateway" -}}
+{{- range $i := until (int (get $.Values $kind).replicas) -}}
+{{- $host := get $.Values.external.advertised $kind | splitList ":" | first | replace "{index}" (toString $i) -}}
+{{- range $sum := regexFindAll "[{][0-9]+[+]index[}]" $host -1 -}}
+{{- $host = replace $sum (regexFind "[0-9]+" $sum | atoi | add $i | toString) $host -}}
+{{- end -}}
+{{- $hosts = append $hosts $host -}}
+{{- end -}}
+{{- end -}}
+{{- $hosts | compact | uniq | join " " -}}
+{{- end -}}

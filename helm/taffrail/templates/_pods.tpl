@@ -1,7 +1,7 @@
 {{/* What the pods of every service have in common. Argument: (list $ "broker" .Values.broker) */}}
 {{- define "taffrail.podSpec" -}}
 {{- $root := index . 0 -}}{{- $kind := index . 1 -}}{{- $values := index . 2 -}}
-serviceAccountName: {{ include "taffrail.serviceAccount" $root }}
+serviceAccountName: {{ include "taffrail.serviceAccount" $root | quote }}
 automountServiceAccountToken: false
 enableServiceLinks: false
 terminationGracePeriodSeconds: 60
@@ -15,7 +15,7 @@ securityContext:
 {{- with $root.Values.image.pullSecrets }}
 imagePullSecrets:
 {{- range . }}
-  - name: {{ . }}
+  - name: {{ . | quote }}
 {{- end }}
 {{- end }}
 {{- with $values.nodeSelector }}
@@ -138,16 +138,23 @@ valueFrom:
   spec:
     accessModes: [ReadWriteOnce]
 {{- with (index . 2).className }}
-    storageClassName: {{ . }}
+    storageClassName: {{ . | quote }}
 {{- end }}
     resources:
       requests:
         storage: {{ (index . 2).size }}
 {{- end -}}
 
-{{/* Gateways have names of their own where clients outside have to find them, and where certificates name them. */}}
-{{- define "taffrail.gatewaysAreNamed" -}}
-{{- if or .Values.external.enabled .Values.security.enabled -}}yes{{- end -}}
+{{/* The kinds of the gateways' workloads. External addresses and certificates need the stable names of a StatefulSet. */}}
+{{- define "taffrail.gatewayKinds" -}}
+{{- $kind := default "" .Values.gateway.kind -}}
+{{- $needsNames := or .Values.external.enabled .Values.security.enabled -}}
+{{- if eq $kind "Both" -}}
+{{- if $needsNames }}{{ fail "gateway.kind=Both cannot be combined with security.enabled or external.enabled, which need stable names. Set gateway.kind=StatefulSet." }}{{ end -}}
+Deployment StatefulSet
+{{- else if or $needsNames (eq $kind "StatefulSet") -}}StatefulSet
+{{- else -}}Deployment
+{{- end -}}
 {{- end -}}
 
 {{/* Kafka's names for encryption, passwords and rights, the same on all nodes. Argument: $ */}}
@@ -169,22 +176,35 @@ valueFrom:
 - name: KAFKA_AUTHORIZER_CLASS_NAME
   value: org.apache.kafka.metadata.authorizer.StandardAuthorizer
 - name: KAFKA_SUPER_USERS
-  value: {{ range $i, $user := .Values.security.superUsers }}{{ if $i }};{{ end }}User:{{ $user }}{{ end }}
+{{- $users := list }}
+{{- range .Values.security.superUsers }}{{ $users = append $users (printf "User:%s" .) }}{{ end }}
+  value: {{ join ";" $users | quote }}
 - name: TAFFRAIL_SECURITY_NODESECRETFILE
   value: /etc/taffrail/security/node.secret
+{{- if .Values.security.transition }}
+- name: TAFFRAIL_SECURITY_TRANSITION
+  value: "true"
+{{- end }}
+{{- else if .Values.security.transition }}
+{{- fail "security.transition has no effect without security.enabled. Set both." }}
 {{- end }}
 {{- end -}}
 
-{{/* HTTP over TLS. A bundle is read again when its files change, as they do when a certificate is renewed. Argument: the kind of the pod */}}
+{{/* HTTP over TLS. A bundle is reloaded when its files change. Without security.enabled the secret may lack ca.crt, and gateways recognize each other by their shared certificate. Argument: (list $ "gateway") */}}
 {{- define "taffrail.httpTlsEnv" -}}
+{{- $kind := index . 1 -}}
 - name: SERVER_SSL_BUNDLE
-  value: {{ . }}
-- name: SPRING_SSL_BUNDLE_PEM_{{ upper . }}_RELOADONUPDATE
+  value: {{ $kind }}
+- name: SPRING_SSL_BUNDLE_PEM_{{ upper $kind }}_RELOADONUPDATE
   value: "true"
-- name: SPRING_SSL_BUNDLE_PEM_{{ upper . }}_KEYSTORE_CERTIFICATE
+- name: SPRING_SSL_BUNDLE_PEM_{{ upper $kind }}_KEYSTORE_CERTIFICATE
   value: file:/etc/taffrail/tls/tls.crt
-- name: SPRING_SSL_BUNDLE_PEM_{{ upper . }}_KEYSTORE_PRIVATEKEY
+- name: SPRING_SSL_BUNDLE_PEM_{{ upper $kind }}_KEYSTORE_PRIVATEKEY
   value: file:/etc/taffrail/tls/tls.key
+{{- if (index . 0).Values.security.enabled }}
+- name: SPRING_SSL_BUNDLE_PEM_{{ upper $kind }}_TRUSTSTORE_CERTIFICATE
+  value: file:/etc/taffrail/tls/ca.crt
+{{- end }}
 {{- end -}}
 
 {{- define "taffrail.securityMounts" -}}
@@ -197,7 +217,7 @@ valueFrom:
 {{- if .Values.security.enabled }}
 - name: security
   secret:
-    secretName: {{ required "security.secretName is empty: specify the secret with node.secret and first-users" .Values.security.secretName }}
+    secretName: {{ required "security.secretName is empty: specify the secret with node.secret and first-users" .Values.security.secretName | quote }}
     defaultMode: 0440
 {{- end }}
 {{- end -}}
@@ -205,6 +225,6 @@ valueFrom:
 {{- define "taffrail.tlsVolume" -}}
 - name: tls
   secret:
-    secretName: {{ include "taffrail.tlsSecret" . }}
+    secretName: {{ include "taffrail.tlsSecret" . | quote }}
     defaultMode: 0440
 {{- end -}}

@@ -3,7 +3,7 @@
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: {{ include "taffrail.serviceAccount" . }}
+  name: {{ include "taffrail.serviceAccount" . | quote }}
   labels: {{- include "taffrail.labels" (list . "account") | nindent 4 }}
 {{- with .Values.serviceAccount.annotations }}
   annotations: {{- toYaml . | nindent 4 }}
@@ -34,6 +34,6 @@ roleRef:
   name: {{ .Release.Namespace }}-{{ $name }}-rack
 subjects:
   - kind: ServiceAccount
-    name: {{ include "taffrail.serviceAccount" . }}
+    name: {{ include "taffrail.serviceAccount" . | quote }}
     namespace: {{ .Release.Namespace }}
 {{- end }}

@@ -84,7 +84,7 @@ spec:
 {{- end }}
 {{- include "taffrail.securityEnv" . | nindent 12 }}
 {{- if .Values.security.enabled }}
-{{- include "taffrail.httpTlsEnv" "broker" | nindent 12 }}
+{{- include "taffrail.httpTlsEnv" (list . "broker") | nindent 12 }}
 {{- end }}
 {{- include "taffrail.env" (list . .Values.broker) | nindent 12 }}
 {{- include "taffrail.probes" (ternary "HTTPS" "HTTP" .Values.security.enabled) | nindent 10 }}

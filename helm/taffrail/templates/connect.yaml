@@ -1,5 +1,7 @@
 {{- if .Values.connect.enabled }}
 {{- $name := include "taffrail.name" . }}
+{{- /* The workers' user can be created only after the transition has begun. */}}
+{{- $authenticates := and .Values.security.enabled (or .Values.connect.userSecretName (not .Values.security.transition)) }}
 # Kafka Connect workers store all state in topics, so they are a Deployment.
 apiVersion: v1
 kind: Service
@@ -43,14 +45,14 @@ spec:
             - name: CONNECT_REST_ADVERTISED_HOST_NAME
               valueFrom:
                 fieldRef: {fieldPath: status.podIP}
-{{- if .Values.security.enabled }}
+{{- if $authenticates }}
 {{- $user := required "connect.userSecretName is empty: with security.enabled, workers must authenticate; specify a secret with username and password" .Values.connect.userSecretName }}
             - name: WORKER_USER
               valueFrom:
-                secretKeyRef: {name: {{ $user }}, key: username}
+                secretKeyRef: {name: {{ $user | quote }}, key: username}
             - name: WORKER_PASSWORD
               valueFrom:
-                secretKeyRef: {name: {{ $user }}, key: password}
+                secretKeyRef: {name: {{ $user | quote }}, key: password}
             - name: CONNECT_SECURITY_PROTOCOL
               value: SASL_SSL
             - name: CONNECT_SASL_MECHANISM
@@ -93,7 +95,7 @@ spec:
 {{- range .Values.connect.secrets }}
             - {name: {{ printf "secret-%s" . }}, mountPath: {{ printf "/etc/connect/secrets/%s" . }}, readOnly: true}
 {{- end }}
-{{- if .Values.security.enabled }}
+{{- if $authenticates }}
             - {name: authority, mountPath: /etc/taffrail/tls, readOnly: true}
 {{- end }}
       volumes:
@@ -107,13 +109,13 @@ spec:
 {{- end }}
 {{- range .Values.connect.secrets }}
         - name: {{ printf "secret-%s" . }}
-          secret: {secretName: {{ . }}, defaultMode: 0440}
+          secret: {secretName: {{ . | quote }}, defaultMode: 0440}
 {{- end }}
-{{- if .Values.security.enabled }}
+{{- if $authenticates }}
         # Without the key, which is for the nodes.
         - name: authority
           secret:
-            secretName: {{ include "taffrail.tlsSecret" . }}
+            secretName: {{ include "taffrail.tlsSecret" . | quote }}
             items: [{key: ca.crt, path: ca.crt}]
             defaultMode: 0440
 {{- end }}

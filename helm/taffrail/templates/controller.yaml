@@ -55,7 +55,7 @@ spec:
 {{- end }}
 {{- include "taffrail.securityEnv" . | nindent 12 }}
 {{- if .Values.security.enabled }}
-{{- include "taffrail.httpTlsEnv" "controller" | nindent 12 }}
+{{- include "taffrail.httpTlsEnv" (list . "controller") | nindent 12 }}
 {{- end }}
 {{- include "taffrail.env" (list . .Values.controller) | nindent 12 }}
 {{- include "taffrail.probes" (ternary "HTTPS" "HTTP" .Values.security.enabled) | nindent 10 }}

@@ -2,7 +2,7 @@
 # With external.enabled or security.enabled each gateway needs a stable name, so they are a StatefulSet.
 {{- $name := include "taffrail.name" . }}
 {{- $scheme := ternary "HTTPS" "HTTP" .Values.tls.enabled }}
-{{- $isNamed := eq (include "taffrail.gatewaysAreNamed" .) "yes" }}
+{{- $kinds := include "taffrail.gatewayKinds" . | splitList " " }}
 apiVersion: v1
 kind: Service
 metadata:
@@ -16,7 +16,7 @@ spec:
   selector: {{- include "taffrail.selector" (list . "gateway") | nindent 4 }}
   ports:
     - {name: http, port: 8080, targetPort: http}
-{{- if $isNamed }}
+{{- if has "StatefulSet" $kinds }}
 ---
 apiVersion: v1
 kind: Service
@@ -31,9 +31,12 @@ spec:
     - {name: http, port: 8080, targetPort: http}
     - {name: kafka, port: 9094, targetPort: kafka}
 {{- end }}
+{{- range $workload := $kinds }}
+{{- $isNamed := eq $workload "StatefulSet" }}
+{{- with $ }}
 ---
 apiVersion: apps/v1
-kind: {{ ternary "StatefulSet" "Deployment" $isNamed }}
+kind: {{ $workload }}
 metadata:
   name: {{ $name }}-gateway
   labels: {{- include "taffrail.labels" (list . "gateway") | nindent 4 }}
@@ -109,7 +112,7 @@ spec:
               value: /run/taffrail/rack
 {{- end }}
 {{- if .Values.tls.enabled }}
-{{- include "taffrail.httpTlsEnv" "gateway" | nindent 12 }}
+{{- include "taffrail.httpTlsEnv" (list . "gateway") | nindent 12 }}
 {{- end }}
 {{- include "taffrail.securityEnv" . | nindent 12 }}
 {{- include "taffrail.env" (list . .Values.gateway) | nindent 12 }}
@@ -139,3 +142,5 @@ spec:
 {{- include "taffrail.tlsVolume" . | nindent 8 }}
 {{- end }}
 {{- include "taffrail.securityVolumes" . | nindent 8 }}
+{{- end }}
+{{- end }}

@@ -13,7 +13,7 @@ spec:
 {{- end }}
 {{- with .Values.ingress.tlsSecretName }}
   tls:
-    - secretName: {{ . }}
+    - secretName: {{ . | quote }}
       hosts: [{{ $.Values.ingress.host | quote }}]
 {{- end }}
   rules:

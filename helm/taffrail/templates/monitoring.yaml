@@ -33,11 +33,11 @@ spec:
       # Prometheus connects to the addresses of pods, which are not in the certificate.
       tlsConfig: {insecureSkipVerify: true}
 {{- end }}
-{{- if $.Values.security.enabled }}
+{{- if and $.Values.security.enabled (or $.Values.monitoring.serviceMonitor.userSecretName (not $.Values.security.transition)) }}
 {{- $user := required "monitoring.serviceMonitor.userSecretName is empty: with security.enabled, metrics require authentication; specify a secret with username and password" $.Values.monitoring.serviceMonitor.userSecretName }}
       basicAuth:
-        username: {name: {{ $user }}, key: username}
-        password: {name: {{ $user }}, key: password}
+        username: {name: {{ $user | quote }}, key: username}
+        password: {name: {{ $user | quote }}, key: password}
 {{- end }}
       relabelings:
         - sourceLabels: [__meta_kubernetes_pod_label_app_kubernetes_io_component]

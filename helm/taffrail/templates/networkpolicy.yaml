@@ -32,6 +32,10 @@ spec:
 {{- else }}
     - from: {{- toYaml $inside | nindent 8 }}
       ports: [{port: kafka}, {port: http}]
+    - from:
+        - podSelector:
+            matchLabels: {{- include "taffrail.selector" (list $ "test") | nindent 14 }}
+      ports: [{port: kafka}]
     - from: {{- toYaml $.Values.networkPolicy.clients | nindent 8 }}
       ports: [{port: kafka}{{ if eq $kind "gateway" }}, {port: http}{{ end }}]
 {{- if $.Values.external.enabled }}

@@ -20,7 +20,7 @@ spec:
 {{- with .Values.image.pullSecrets }}
   imagePullSecrets:
 {{- range . }}
-    - name: {{ . }}
+    - name: {{ . | quote }}
 {{- end }}
 {{- end }}
   containers:

@@ -163,10 +163,48 @@ class DoorsTest {
         assertThat(certificate.list("spec", "dnsNames").stream().map(String::valueOf))
                 .as("a name for each pod")
                 .contains(
+                        "t-bootstrap",
                         "*.t-brokers.here.svc.cluster.local",
                         "*.t-gateways.here.svc.cluster.local");
         assertThat(secured.get("StatefulSet", "t-gateway").env("TAFFRAIL_GATEWAY_ADVERTISEDHOST"))
                 .isEqualTo("$(POD_NAME).t-gateways.here.svc.cluster.local");
+    }
+
+    @Test
+    void theCertificateHasTheAddressesOfExternalClients() {
+        Manifest certificate =
+                Chart.set(
+                                Map.of(
+                                        "tls.enabled",
+                                        true,
+                                        "tls.certManager.enabled",
+                                        true,
+                                        "tls.certManager.issuer.name",
+                                        "n",
+                                        "security.enabled",
+                                        true,
+                                        "security.secretName",
+                                        "n",
+                                        "external.enabled",
+                                        true,
+                                        "external.bootstrapHost",
+                                        "192.0.2.1"))
+                        .get("Certificate", "t");
+
+        assertThat(certificate.list("spec", "dnsNames").stream().map(String::valueOf))
+                .contains("broker-2.kafka.example.org", "gateway-1.kafka.example.org");
+        assertThat(certificate.at("spec", "ipAddresses")).isEqualTo(List.of("192.0.2.1"));
+    }
+
+    @Test
+    void nodePortsBehindOneHostNameAreOpenOnEveryNode() {
+        assertThat(everything.get("Service", "t-broker-0").at("spec", "externalTrafficPolicy"))
+                .isEqualTo("Cluster");
+        assertThat(
+                        Chart.set("external.enabled", true)
+                                .get("Service", "t-broker-0")
+                                .at("spec", "externalTrafficPolicy"))
+                .isEqualTo("Local");
     }
 
     @Test

@@ -1,0 +1,210 @@
+package io.taffrail.deploy.chart;
+
+import static io.taffrail.deploy.chart.ControlPlane.succeeded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.taffrail.deploy.containers.Shell;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The procedures of docs/guides/kubernetes-operations.md, with helm and a real API server. */
+@Tag("swarm")
+class ChartUpgradeTest {
+
+    private static final String KINDS =
+            "statefulsets,deployments,services,poddisruptionbudgets,secrets";
+    private static final String SECURED =
+            "tls.enabled=true,security.enabled=true,security.secretName=n";
+
+    @TempDir static Path directory;
+
+    private static ControlPlane cluster;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = new ControlPlane(directory);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    private static void applied(String release, String values) throws Exception {
+        assertThat(succeeded(cluster.upgrade(release, values)))
+                .doesNotContain("would violate PodSecurity");
+    }
+
+    private static void rolledOut(String release, String values) throws Exception {
+        applied(release, values);
+        cluster.finishRollout(release);
+    }
+
+    /** The upgrade fails with this message, and changes no object, not even Helm's history. */
+    private static String rejected(String release, String values, String... message)
+            throws Exception {
+        String[] versions = {
+            "get", KINDS, "-o", "custom-columns=:kind,:metadata.name,:metadata.resourceVersion"
+        };
+        String before = cluster.kubectl(versions);
+        Shell upgrade = cluster.upgrade(release, values);
+
+        assertThat(upgrade.exitCode()).as(upgrade.output()).isNotZero();
+        assertThat(upgrade.output()).contains(message);
+        assertThat(cluster.kubectl(versions)).isEqualTo(before);
+        return upgrade.output();
+    }
+
+    private static void claim(String name) throws Exception {
+        Path file =
+                Files.writeString(
+                        directory.resolve("claim.yaml"),
+                        """
+                        apiVersion: v1
+                        kind: PersistentVolumeClaim
+                        metadata: {name: %s}
+                        spec: {accessModes: [ReadWriteOnce], storageClassName: growing, resources: {requests: {storage: 1Gi}}}
+                        """
+                                .formatted(name));
+        cluster.kubectl("apply", "-f", file.toString());
+        cluster.kubectl(
+                "patch",
+                "pvc",
+                name,
+                "--subresource=status",
+                "--type=merge",
+                "-p",
+                "{\"status\":{\"phase\":\"Bound\"}}");
+    }
+
+    @Test
+    void nodesAreStoppedOnlyAfterTheyHaveLeftTheCluster() throws Exception {
+        applied("scale", "broker.replicas=3");
+        rejected("scale", "controller.replicas=1", "controller.replicas cannot change from 3 to 1");
+        rejected(
+                "scale",
+                "broker.replicas=1,broker.removed={1,2}",
+                "less than default.replication.factor=3");
+
+        applied("scale", "broker.replicas=4,controller.replicas=5");
+        rejected("scale", "controller.replicas=5", "taffrail broker decommission 3");
+        rejected(
+                "scale",
+                "broker.replicas=4,controller.removed={4}",
+                "taffrail controller remove 3");
+
+        applied("scale", "broker.removed={3},controller.removed={3,4}");
+        rejected("scale", "broker.replicas=4,broker.removed={3}", "broker.removed lists 3");
+        assertThat(cluster.objects("scale", "statefulsets").workloads())
+                .extracting(each -> each.at("spec", "replicas"))
+                .containsExactly(3, 3);
+    }
+
+    @Test
+    void theVolumesOfAnUninstalledReleaseKeepTheSizeOfItsQuorum() throws Exception {
+        claim("data-again-controller-2");
+
+        rejected("again", "controller.replicas=1", "cannot change from 3 to 1");
+        applied("again", "controller.replicas=3");
+    }
+
+    @Test
+    void disksGrowWithTheCommandsOfTheErrorMessage() throws Exception {
+        Path storageClass =
+                Files.writeString(
+                        directory.resolve("class.yaml"),
+                        "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: growing}, provisioner: example.org/none, allowVolumeExpansion: true}");
+        cluster.kubectl("apply", "-f", storageClass.toString());
+        String size = "broker.storage.className=growing,broker.storage.size=";
+        applied("disk", size + "1Gi");
+        for (int id = 0; id < 3; id++) {
+            claim("data-disk-broker-" + id);
+        }
+        applied("disk", size + "1024Mi");
+        rejected("disk", size + "1G", "volumes cannot shrink");
+        rejected("disk", "broker.storage.size=1Gi", "className cannot change");
+
+        List<String> commands =
+                rejected("disk", size + "2Gi", "repeat the upgrade")
+                        .lines()
+                        .map(String::strip)
+                        .filter(line -> line.startsWith("kubectl"))
+                        .toList();
+        assertThat(commands).hasSize(4);
+        succeeded(cluster.run("sh", "-ec", String.join("\n", commands) + " --wait=false"));
+        // The garbage collector would do this after it has released the pods.
+        cluster.kubectl(
+                "patch",
+                "statefulset",
+                "disk-broker",
+                "--type=merge",
+                "-p",
+                "{\"metadata\":{\"finalizers\":null}}");
+        applied("disk", size + "2Gi");
+
+        assertThat(
+                        cluster.kubectl(
+                                "get",
+                                "pvc",
+                                "data-disk-broker-2",
+                                "-o",
+                                "jsonpath={.spec.resources.requests.storage}"))
+                .isEqualTo("2Gi");
+        assertThat(
+                        cluster.objects("disk", "statefulsets")
+                                .get("StatefulSet", "disk-broker")
+                                .at(
+                                        "spec",
+                                        "volumeClaimTemplates",
+                                        0,
+                                        "spec",
+                                        "resources",
+                                        "requests",
+                                        "storage"))
+                .isEqualTo("2Gi");
+    }
+
+    @Test
+    void securityIsEnabledOneStepAtATime() throws Exception {
+        String transition = SECURED + ",security.transition=true";
+        rolledOut("safe", "gateway.replicas=2");
+        rejected("safe", SECURED, "security.transition=true");
+        rejected("safe", transition, "gateway.kind=Both");
+
+        applied("safe", "gateway.kind=Both");
+        rejected("safe", transition, "gateway.kind=Both");
+        cluster.finishRollout("safe");
+
+        applied("safe", transition);
+        rejected("safe", SECURED, "not all pods of safe-controller are updated and ready");
+        cluster.finishRollout("safe");
+
+        applied("safe", SECURED);
+        rejected("safe", "gateway.kind=StatefulSet", "security.enabled cannot change to false");
+        assertThat(cluster.workloads("safe"))
+                .extracting(Manifest::kind)
+                .containsOnly("StatefulSet");
+    }
+
+    @Test
+    void externalClientsGetOneBootstrapService() throws Exception {
+        rolledOut(
+                "out",
+                "external.enabled=true,external.type=NodePort,external.nodePorts.bootstrap=30099,networkPolicy.enabled=true,connect.enabled=true,ingress.enabled=true");
+
+        Manifest service =
+                cluster.objects("out", "services").get("Service", "out-external-bootstrap");
+        assertThat(service.at("spec", "ports", "external", "nodePort")).isEqualTo(30_099);
+        assertThat(service.at("spec", "selector", "app.kubernetes.io/component"))
+                .isEqualTo("broker");
+        rejected("out", "external.enabled=false", "gateway.kind=StatefulSet");
+    }
+}

@@ -1,0 +1,137 @@
+{{/* Checks of the new values against the running release. Helm renders all templates before it applies any, so a failure changes nothing. `lookup` finds nothing in `helm template`. */}}
+
+{{/* "yes" if Helm has contacted an API server: only discovery lists kinds. Libraries that render charts offline would otherwise send `lookup` to the default kubeconfig. */}}
+{{- define "taffrail.isConnected" -}}
+{{- if .Capabilities.APIVersions.Has "apps/v1/StatefulSet" }}yes{{ end -}}
+{{- end -}}
+
+{{/* A Kubernetes quantity in bytes: the API server stores 1024Mi as 1Gi. */}}
+{{- define "taffrail.bytes" -}}
+{{- $text := kindIs "string" . | ternary . (int64 . | toString) -}}
+{{- $units := dict "" 1 "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "P" 1e15 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 "Pi" 1125899906842624 -}}
+{{- mulf (regexFind "^[0-9.]+" $text) (get $units (regexFind "[A-Za-z]*$" $text)) | printf "%.0f" -}}
+{{- end -}}
+
+{{/* open, transition or secured. Argument: a running workload */}}
+{{- define "taffrail.securityOf" -}}
+{{- $env := dict -}}
+{{- range (first .spec.template.spec.containers).env }}{{ $_ := set $env .name (default "" .value) }}{{ end -}}
+{{- if ne (get $env "TAFFRAIL_SECURITY_NODESECRETFILE") "/etc/taffrail/security/node.secret" -}}open
+{{- else if eq (get $env "TAFFRAIL_SECURITY_TRANSITION") "true" -}}transition
+{{- else -}}secured
+{{- end -}}
+{{- end -}}
+
+{{/* "yes" if all pods are ready and have the current template. Argument: a running workload */}}
+{{- define "taffrail.isRolledOut" -}}
+{{- $status := default dict .status -}}
+{{- $all := int .spec.replicas -}}
+{{- if and (eq (int $status.observedGeneration) (int .metadata.generation)) (eq (int $status.updatedReplicas) $all) (eq (int $status.readyReplicas) $all) }}yes{{ end -}}
+{{- end -}}
+
+{{/* Adjacent security modes can communicate, so each upgrade takes one step, after the previous one has finished. Argument: (list $ workload) */}}
+{{- define "taffrail.checkSecurity" -}}
+{{- $root := index . 0 -}}{{- $live := index . 1 -}}
+{{- $from := include "taffrail.securityOf" $live -}}
+{{- $to := $root.Values.security.enabled | ternary (empty $root.Values.security.transition | ternary "secured" "transition") "open" -}}
+{{- if ne $from $to -}}
+{{- if not (has "transition" (list $from $to)) -}}
+{{- fail (printf "security.enabled cannot change to %t in one upgrade, because secured and unsecured nodes cannot communicate. First upgrade with security.enabled=true and security.transition=true. See docs/guides/kubernetes-operations.md." $root.Values.security.enabled) -}}
+{{- end -}}
+{{- /* A transition that cannot start, for example without its certificate, can be undone. */ -}}
+{{- if and (eq $to "secured") (not (include "taffrail.isRolledOut" $live)) -}}
+{{- fail (printf "security.transition cannot be disabled yet: not all pods of %s are updated and ready. Wait for `kubectl --namespace %s rollout status %s/%s`." $live.metadata.name $root.Release.Namespace (lower $live.kind) $live.metadata.name) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Kubernetes rejects changes to volumeClaimTemplates, but only after Helm has applied other resources. Argument: (list $ "broker" StatefulSet) */}}
+{{- define "taffrail.checkStorage" -}}
+{{- $root := index . 0 -}}{{- $kind := index . 1 -}}{{- $live := index . 2 -}}
+{{- $wanted := (get $root.Values $kind).storage -}}
+{{- $claim := (first $live.spec.volumeClaimTemplates).spec -}}
+{{- if ne (default "" $claim.storageClassName) (default "" $wanted.className) -}}
+{{- fail (printf "%s.storage.className cannot change from %q to %q: existing volumes keep their class. Restore the value." $kind (default "" $claim.storageClassName) (default "" $wanted.className)) -}}
+{{- end -}}
+{{- $size := $claim.resources.requests.storage -}}
+{{- $from := include "taffrail.bytes" $size | int64 -}}
+{{- $to := include "taffrail.bytes" $wanted.size | int64 -}}
+{{- if lt $to $from -}}
+{{- fail (printf "%s.storage.size cannot change from %v to %v: volumes cannot shrink. Restore the value." $kind $size $wanted.size) -}}
+{{- else if gt $to $from -}}
+{{- $kubectl := printf "kubectl --namespace %s" $root.Release.Namespace -}}
+{{- $steps := list -}}
+{{- range until (int $live.spec.replicas) -}}
+{{- $steps = append $steps (printf "%s patch pvc data-%s-%d -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"%v\"}}}}'" $kubectl $live.metadata.name . $wanted.size) -}}
+{{- end -}}
+{{- $steps = append $steps (printf "%s delete statefulset %s --cascade=orphan" $kubectl $live.metadata.name) -}}
+{{- fail (printf "%s.storage.size cannot change from %v to %v while the StatefulSet exists. Run these commands, which leave the pods running, and repeat the upgrade:\n  %s" $kind $size $wanted.size (join "\n  " $steps)) -}}
+{{- end -}}
+{{- end -}}
+
+{{/* A pod may go only after its node has left the cluster. Argument: (list $ "broker" StatefulSet) */}}
+{{- define "taffrail.checkScale" -}}
+{{- $root := index . 0 -}}{{- $kind := index . 1 -}}{{- $live := index . 2 -}}
+{{- $values := get $root.Values $kind -}}
+{{- $to := int $values.replicas -}}
+{{- $removed := list -}}
+{{- range $values.removed -}}
+{{- if lt (int .) $to -}}
+{{- fail (printf "%s.removed lists %d, but %s.replicas=%d runs that %s. Remove the id from the list." $kind (int .) $kind $to $kind) -}}
+{{- end -}}
+{{- $removed = append $removed (int .) -}}
+{{- end -}}
+{{- $from := 0 -}}
+{{- if $live -}}
+{{- $from = int $live.spec.replicas -}}
+{{- else if include "taffrail.isConnected" $root -}}
+{{- /* The volumes outlive the StatefulSet and the release. */ -}}
+{{- $prefix := printf "data-%s-%s-" (include "taffrail.name" $root) $kind -}}
+{{- range (lookup "v1" "PersistentVolumeClaim" $root.Release.Namespace "").items -}}
+{{- $id := trimPrefix $prefix .metadata.name -}}
+{{- if and (hasPrefix $prefix .metadata.name) (regexMatch "^[0-9]+$" $id) (not (has (int $id) $removed)) }}{{ $from = max $from (add1 $id) | int }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- if and (eq $kind "controller") (gt $from 0) (ne $from $to) (has 1 (list $from $to)) -}}
+{{- fail (printf "controller.replicas cannot change from %d to %d: the quorum would be lost. A release can change between 3 and 5 controllers, but not to or from 1. Restore the value." $from $to) -}}
+{{- end -}}
+{{- if and (eq $kind "broker") (ne $from $to) -}}
+{{- range $setting := list "default.replication.factor" "offsets.topic.replication.factor" "transaction.state.log.replication.factor" "min.insync.replicas" -}}
+{{- $needed := get (default dict $root.Values.settings) $setting | int -}}
+{{- if gt $needed $to -}}
+{{- fail (printf "broker.replicas=%d is less than %s=%d in settings. Run at least %d brokers, or lower the setting." $to $setting $needed $needed) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- range $id := untilStep $to $from 1 -}}
+{{- if not (has $id $removed) -}}
+{{- $command := eq $kind "broker" | ternary "broker decommission" "controller remove" -}}
+{{- fail (printf "%s.replicas cannot change from %d to %d while %s %d is part of the cluster. Run `taffrail %s %d`, and then add %d to %s.removed." $kind $from $to $kind $id $command $id $id $kind) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Helm deletes a workload without waiting for its replacement. */}}
+{{- define "taffrail.checkGateways" -}}
+{{- $name := printf "%s-gateway" (include "taffrail.name" .) -}}
+{{- $kinds := include "taffrail.gatewayKinds" . | splitList " " -}}
+{{- $isServed := false -}}
+{{- $dropped := "" -}}
+{{- range $kind := list "Deployment" "StatefulSet" -}}
+{{- with lookup "apps/v1" $kind $.Release.Namespace $name -}}
+{{- if has $kind $kinds -}}
+{{- $isServed = not (empty (include "taffrail.isRolledOut" .)) -}}
+{{- include "taffrail.checkSecurity" (list $ .) -}}
+{{- else if gt (int (default dict .status).readyReplicas) 0 -}}
+{{- $dropped = $kind -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- if and $dropped (not $isServed) -}}
+{{- if eq $dropped "Deployment" -}}
+{{- fail (printf "These values replace the Deployment %s with a StatefulSet, and would stop all gateways at once. First upgrade the current values with gateway.kind=Both and --wait, and then repeat this upgrade with gateway.kind=StatefulSet." $name) -}}
+{{- else -}}
+{{- fail (printf "These values replace the StatefulSet %s with a Deployment, and would stop all gateways at once. Set gateway.kind=StatefulSet to keep it." $name) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
