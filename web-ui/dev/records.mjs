@@ -169,6 +169,30 @@ const PROMISES = {
     await records.nth(1).waitFor();
     check((await records.count()) === 2, `two records are listed as ${await records.count()}`);
   },
+  "a phone shows records on its first screen": async (open) => {
+    const page = await open(list, { viewport: PHONE });
+    const { y, height } = await rows(page).filter({ has: page.locator("time") }).nth(1).boundingBox();
+    check(y + height <= PHONE.height, `the second record ends at ${y + height} px`);
+  },
+  "the sample of a topic's schema can be produced": async (open) => {
+    const fields = [["id", "long"], ["note", ["null", "string"]], ["at", { type: "long", logicalType: "timestamp-millis" }], ["price", { type: "bytes", logicalType: "decimal", precision: 9, scale: 2 }], ["hash", { type: "fixed", name: "Hash", size: 4 }], ["next", ["null", "Order"]]];
+    const schemas = {
+      AVRO: JSON.stringify({ type: "record", name: "Order", fields: fields.map(([name, type]) => ({ name, type })) }),
+      JSON: JSON.stringify({ type: "object", required: ["id", "tags"], properties: { id: { type: "integer", minimum: 5 }, tags: { type: "array", items: { enum: ["a"] } } } }),
+      PROTOBUF: 'syntax = "proto3"; message Order { int64 id = 1; repeated Item items = 2; oneof pay { string card = 3; string iban = 4; } State state = 5; enum State { NEW = 0; } } message Item { string name = 1; }',
+    };
+    for (const [schemaType, schema] of Object.entries(schemas)) {
+      const topic = `${prefix}-${schemaType}`;
+      await fetch(`${url}/topics/${topic}/records`, { method: "POST", body: "first" });
+      await fetch(`${url}/subjects/${topic}-value/versions`, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify({ schemaType, schema }) });
+      const page = await open(`/topics/${topic}/records`);
+      await page.getByRole("button", { name: "Produce", exact: true }).click();
+      await page.getByRole("dialog").getByRole("table", { name: "Fields of version 1" }).waitFor();
+      await page.getByRole("button", { name: "Insert sample value" }).click();
+      const record = JSON.stringify(await sent(page));
+      check(/"value":(\{"base64":)?"AAAA/.test(record), `the ${schemaType} sample was stored without a schema: ${record}`);
+    }
+  },
   "a phone shows the newest end of the chart, which is one tab stop": async (open) => {
     const page = await open(list, { viewport: PHONE, theme: "dark" });
     const bars = page.getByRole("toolbar", { name: "Records over time" }).getByRole("button");

@@ -28,6 +28,7 @@ const own = {
   session: () => ({ isAsked: false, hasOpenId: false, user: null, onCluster: ["READ", "WRITE", "CREATE", "DELETE", "ALTER", "DESCRIBE", "DESCRIBE_CONFIGS", "ALTER_CONFIGS"], createsTopics: true, clusterId: "taffrail-lab-1", hasConnect: true }),
   overview: () => views.overview(),
   nodes: () => views.nodes(),
+  brokers: (query, name) => views.brokerDetail({ ...query, name }),
   topics: (query, name, leaf) => (leaf === "keys" ? keySample(name, Number(query.records ?? 10_000)) : leaf === "volume" ? volume(name, query) : leaf === "schema-suggestion" ? suggestion(name) : name ? views.topicDetail(name) : views.topics(query)),
   groups: (query, name) => (name ? views.groupView(name) : views.groups(query)),
   transactions: () => views.transactions(),

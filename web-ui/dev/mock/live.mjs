@@ -8,6 +8,7 @@ const BEAT_MS = 1_000;
 const reads = {
   overview: () => views.overview(),
   nodes: () => views.nodes(),
+  broker: (params) => views.brokerDetail(params),
   topics: (params) => views.topics(params),
   topic: (params) => views.topicDetail(params.name),
   groups: (params) => views.groups(params),

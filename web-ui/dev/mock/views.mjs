@@ -159,6 +159,8 @@ export function valueOf(name, atMs) {
   const [kind, id, what] = name.split("/");
   if (kind === "topic") return Math.round(rate(`${id}${what}`, topic(id).recordsInPerS * (what === "bytes_in" ? 400 : 1), atMs));
   if (kind === "group") return Math.round(rate("lag", what === "lag_seconds" ? group(id).lagSeconds : Number(group(id).lagRecords), atMs) * 10) / 10;
+  if (what === "heap_bytes") return Math.round(rate(`heap${id}`, 210e6, atMs));
+  if (what === "produce_ms") return rate(`produce${id}`, 2.4, atMs);
   if (kind === "broker") return Math.round(rate(`broker${id}${what}`, what === "records_in" ? 14_000 : what === "bytes_in" ? 6.4e6 : 11.8e6, atMs));
   return Math.round(rate(name, MEANS[name] ?? 100, atMs));
 }
@@ -168,6 +170,19 @@ export function series(query) {
   const endMs = Math.floor(nowMs() / stepMs) * stepMs;
   const names = query.names ? String(query.names).split(",") : Object.keys(MEANS);
   return { stepMs, endMs, series: Object.fromEntries(names.map((name) => [name, Array.from({ length }, (_, index) => valueOf(name, endMs - (length - 1 - index) * stepMs))])) };
+}
+
+export function brokerDetail({ name, q = "", sort = "name", order = "asc", offset = 0, limit = 100 }) {
+  const all = topicNames().filter((each) => each.includes(q)).slice(0, 40)
+    .flatMap((each) => Object.entries(partitionsOf(each)).map(([partition, { leader, replicas, isr, sizeBytes }]) => ({ topic: each, partition: Number(partition), leader, replicas, isr, sizeBytes })))
+    .filter(({ replicas }) => replicas.includes(Number(name)))
+    .toSorted((left, right) => (sort === "size" ? left.sizeBytes - right.sizeBytes : left.topic.localeCompare(right.topic)) * (order === "desc" ? -1 : 1));
+  return {
+    total: all.length,
+    items: all.slice(Number(offset), Number(offset) + Number(limit)),
+    jvm: { uptimeMs: 86_400_000, heapUsedBytes: valueOf(`broker/${name}/heap_bytes`, nowMs()), heapMaxBytes: 512e6, threads: 41, cpuPercent: 37.5, gcPercent: 0.4 },
+    requests: [{ api: "Fetch", perS: 950, meanMs: 112, maxMs: 503 }, { api: "Produce", perS: 420, meanMs: 2.4, maxMs: 31 }, { api: "Metadata", perS: 3, meanMs: 0.21, maxMs: 4 }],
+  };
 }
 
 export { nodes };

@@ -15,7 +15,7 @@ export interface Health {
   details?: HealthProblem[];
 }
 
-export type ProblemPage = "broker" | "brokers" | "topic" | "topics" | "group" | "groups" | "topology" | "events";
+export type ProblemPage = "broker" | "brokers" | "topic" | "topics" | "group" | "groups" | "topology" | "events" | "connectors";
 
 /** Something that is wrong; a note may be left as it is. */
 export interface HealthProblem {
@@ -106,6 +106,27 @@ export interface BrokerNode extends Throughput {
   replicas: number;
   disks: Record<string, Disk>;
   sinceMs: Maybe<number>;
+}
+
+export interface HostedReplica {
+  topic: string;
+  partition: number;
+  leader: Maybe<number>;
+  replicas: number[];
+  isr: number[];
+  sizeBytes: Maybe<number>;
+}
+
+export interface RequestTimes {
+  api: string;
+  perS: number;
+  meanMs: number;
+  maxMs: number;
+}
+
+export interface BrokerDetail extends Paged<HostedReplica> {
+  jvm: Maybe<{ uptimeMs: number; heapUsedBytes: number; heapMaxBytes: number; threads: number; cpuPercent: Maybe<number>; gcPercent: Maybe<number> }>;
+  requests: Maybe<RequestTimes[]>;
 }
 
 export interface GatewayNode {

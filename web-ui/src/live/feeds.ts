@@ -6,7 +6,7 @@ import { LiveConnection, type Surroundings } from "./connection";
 import { appendSeries, mergePatch, prependNew } from "./merge";
 
 export type Params = Record<string, string | number | boolean>;
-export type Channel = "overview" | "nodes" | "topics" | "topic" | "groups" | "group" | "transactions" | "events" | "series";
+export type Channel = "overview" | "nodes" | "broker" | "topics" | "topic" | "groups" | "group" | "transactions" | "events" | "series";
 
 const EVENTS_MAX = 2_000;
 
@@ -16,6 +16,7 @@ export function pathOf(channel: Channel, params: Params): string {
   const base =
     channel === "topic" ? `/ui/v1/topics/${encodeURIComponent(String(name))}`
     : channel === "group" ? `/ui/v1/groups/${encodeURIComponent(String(name))}`
+    : channel === "broker" ? `/ui/v1/brokers/${encodeURIComponent(String(name))}`
     : `/ui/v1/${channel}`;
   const text = new URLSearchParams(Object.entries(query).map(([key, value]) => [key, String(value)])).toString();
   return text === "" ? base : `${base}?${text}`;

@@ -46,7 +46,7 @@ export interface Live<T> {
 }
 
 /** A list that is filtered or turned to another page keeps its rows until the new ones are there; a thing does not. */
-const KEEPS_EARLIER: readonly Channel[] = ["topics", "groups", "series", "events"];
+const KEEPS_EARLIER: readonly Channel[] = ["topics", "groups", "broker", "series", "events"];
 
 /**
  * Something of the cluster as it is now: from the live connection while there is one, and by asking again and again

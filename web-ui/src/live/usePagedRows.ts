@@ -18,7 +18,7 @@ export interface PagedRows<T> {
  * A list of any length of which only the pages in sight are subscribed to. Pages that were seen before stay in the
  * cache, so scrolling back shows them at once.
  */
-export function usePagedRows<T>(channel: "topics" | "groups", params: Params): PagedRows<T> {
+export function usePagedRows<T>(channel: "topics" | "groups" | "broker", params: Params): PagedRows<T> {
   const cache = useQueryClient();
   const [range, setRange] = useState({ first: 0, last: 0 });
   const asked = JSON.stringify(params);

@@ -22,21 +22,21 @@ class Numeral {
   }
 }
 
-type Json = string | Numeral | boolean | null | Json[] | { [name: string]: Json };
-type JsonObject = { [name: string]: Json };
+export type Json = string | Numeral | boolean | null | Json[] | { [name: string]: Json };
+export type JsonObject = { [name: string]: Json };
 
-const isObject = (value: Json | undefined): value is JsonObject => typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Numeral);
-const listOf = (value: Json | undefined): Json[] => (Array.isArray(value) ? value : []);
+export const isObject = (value: Json | undefined): value is JsonObject => typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Numeral);
+export const listOf = (value: Json | undefined): Json[] => (Array.isArray(value) ? value : []);
 const below = (path: string, name: string) => (path === "" ? name : `${path}.${name}`);
 const docOf = (text: Json | undefined) => (typeof text === "string" ? { doc: text } : {});
 
-function parse(source: string): Json {
+export function parse(source: string): Json {
   if (source.startsWith("{")) return Object.fromEntries(membersOf(source).map(([name, value]) => [name, parse(value)]));
   if (source.startsWith("[")) return elementsOf(source).map(parse);
   return /^[-\d]/.test(source) ? new Numeral(source) : (JSON.parse(source) as Json);
 }
 
-function literal(value: Json): string {
+export function literal(value: Json): string {
   if (Array.isArray(value)) return `[${value.map(literal).join(",")}]`;
   if (isObject(value)) return `{${Object.entries(value).map(([name, each]) => `${JSON.stringify(name)}:${literal(each)}`).join(",")}}`;
   return value instanceof Numeral ? String(value) : JSON.stringify(value);
@@ -123,7 +123,7 @@ function jsonFields(root: Json): Field[] {
 }
 
 /** What a reference within the schema points to; undefined without one. */
-function target({ $ref }: JsonObject, root: Json): Json | undefined {
+export function target({ $ref }: JsonObject, root: Json): Json | undefined {
   if (typeof $ref !== "string" || !/^#(\/|$)/.test($ref)) return undefined;
   const steps = $ref.split("/").slice(1).map((step) => decodeURIComponent(step).replaceAll("~1", "/").replaceAll("~0", "~"));
   return steps.reduce<Json | undefined>((found, step) => (Array.isArray(found) ? found[Number(step)] : isObject(found) ? found[step] : undefined), root);

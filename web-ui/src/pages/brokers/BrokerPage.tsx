@@ -16,6 +16,8 @@ import { bytes, bytesPerSecond, grouped, percent, perSecond, plural } from "../.
 import { duration } from "../../format/times";
 import { useLive } from "../../live/useLive";
 import { mayOnCluster, useSession } from "../../session/session";
+import { BrokerLoad } from "./BrokerLoad";
+import { BrokerPartitions } from "./BrokerPartitions";
 import { brokerSignal, brokerStateWords } from "./brokerSignal";
 import styles from "./Brokers.module.css";
 
@@ -39,7 +41,7 @@ export function BrokerPage() {
   const navigate = route.useNavigate();
   const nowMs = useNow(TICK_MS);
   const nodes = useLive<Nodes>("nodes");
-  const series = useLive<Series>("series", { range, names: ["bytes_in", "bytes_out", "records_in"].map((name) => `broker/${id}/${name}`).join(",") });
+  const series = useLive<Series>("series", { range, names: ["bytes_in", "bytes_out", "records_in", "heap_bytes", "produce_ms"].map((name) => `broker/${id}/${name}`).join(",") });
   const [asked, setAsked] = useState<"drain" | "end" | null>(null);
   const mayDrain = mayOnCluster(useSession(), "ALTER_CONFIGS");
 
@@ -117,9 +119,11 @@ export function BrokerPage() {
             <Peers self={id} brokers={nodes.data.brokers} />
           </Panel>
         </div>
+        <BrokerLoad id={id} series={series} />
         <Panel title="Disks" note={plural(disks.length, "directory", "directories")} flush>
           <Table label={`Disks of broker ${id}`} columns={DISK_COLUMNS} count={disks.length} rowAt={(index) => disks[index]} empty={<Empty title={`No disk information (broker ${broker.state === "fenced" ? "is down" : "is not responding"})`} />} />
         </Panel>
+        <BrokerPartitions id={id} />
       </div>
       {asked !== null && <DrainDialog id={id} broker={broker} shallDrain={asked === "drain"} onClose={() => setAsked(null)} />}
     </>

@@ -1,14 +1,18 @@
+import { useQuery } from "@tanstack/react-query";
 import { getRouteApi, Link } from "@tanstack/react-router";
-import { type EventPage, type Health, type Nodes, type Overview as OverviewData, type Range, RANGES, type Series } from "../../api/types";
+import { CONNECTORS_KEY, readConnectors } from "../../api/connectors";
+import { type EventPage, type Health, type HealthProblem, type Nodes, type Overview as OverviewData, type Range, RANGES, type Series } from "../../api/types";
 import { Chart, newest } from "../../design/Chart";
 import { Segmented } from "../../design/Controls";
 import { Empty, Panel } from "../../design/Panel";
-import { Pending } from "../../design/Pending";
+import { Failure, Pending } from "../../design/Pending";
 import { Spark } from "../../design/Spark";
 import { Shape } from "../../design/Status";
 import { bytesPerSecond, count, grouped, perSecond, plural } from "../../format/numbers";
 import { seconds } from "../../format/times";
 import { useIsLost, useLive } from "../../live/useLive";
+import { useSession } from "../../session/session";
+import { connectorProblems } from "../connectors/connectorState";
 import { EventList } from "../events/EventList";
 import { GroupsNotMeasured, MEASURED_GROUPS_MAX } from "../groups/GroupsNotMeasured";
 import { NodeStrip } from "./NodeStrip";
@@ -29,6 +33,12 @@ function verdict({ level, problems, details }: Health): string {
   return `${level === "bad" ? "Critical" : "Needs attention"}${howMany === undefined ? "" : `: ${plural(howMany, "problem")}`}`;
 }
 
+const CONNECTORS_MS = 10_000;
+
+/** The gateway's health covers only the cluster, because Kafka Connect is queried on demand. */
+const withProblems = (health: Health, more: HealthProblem[]): Health =>
+  more.length === 0 ? health : { ...health, level: health.level === "ok" ? "warn" : health.level, details: [...(health.details ?? []), ...more] };
+
 export function Overview() {
   const { range = "15m" } = route.useSearch();
   const navigate = route.useNavigate();
@@ -37,9 +47,12 @@ export function Overview() {
   const series = useLive<Series>("series", { range, names: NAMES });
   const latest = useLive<EventPage>("events", EVENTS);
   const isLost = useIsLost();
+  const { hasConnect } = useSession();
+  const connectors = useQuery({ queryKey: CONNECTORS_KEY, queryFn: ({ signal }) => readConnectors(signal), refetchInterval: CONNECTORS_MS, enabled: hasConnect === true });
 
   if (overview.data === undefined) return <Pending of={overview} rows={12} />;
-  const { health, counts, rates, worstLags, events } = overview.data;
+  const { counts, rates, worstLags, events } = overview.data;
+  const health = withProblems(overview.data.health, connectorProblems(connectors.data ?? []));
   const values = (name: string) => series.data?.series[name] ?? [];
   const isEmpty = counts.topics === 0;
   const problems = health.details ?? [];
@@ -62,6 +75,7 @@ export function Overview() {
       </section>
 
       {problems.length > 0 && <ProblemList problems={problems} />}
+      {connectors.data === undefined && <Failure of={connectors} title="The connectors could not be loaded" />}
 
       {isEmpty && (
         <Panel>

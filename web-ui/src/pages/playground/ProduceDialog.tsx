@@ -6,14 +6,17 @@ import { SCHEMAS_KEY, subjectsOfTopic } from "../../api/schemas";
 import { Button } from "../../design/Controls";
 import { Dialog, useClosedByNavigation } from "../../design/Dialog";
 import { Notice } from "../../design/Panel";
-import { draftOf, NO_RECORD } from "./draft";
+import { Failure } from "../../design/Pending";
+import { indented } from "../../json/source";
+import { draftOf, NO_RECORD, text } from "./draft";
 import { ProduceForm } from "./ProduceForm";
+import { SchemaHint } from "./SchemaHint";
 
 /** Produces to a topic from its page. @param again the record that the form begins with */
 export function ProduceDialog({ topic, again, onClose }: { topic: string; again?: StoredRecord | undefined; onClose: () => void }) {
   const cache = useQueryClient();
   useClosedByNavigation(onClose);
-  const subjects = useQuery({ queryKey: [...SCHEMAS_KEY, "topic", topic], queryFn: ({ signal }) => subjectsOfTopic(topic, signal), enabled: again !== undefined });
+  const subjects = useQuery({ queryKey: [...SCHEMAS_KEY, "topic", topic], queryFn: ({ signal }) => subjectsOfTopic(topic, signal) });
   const unencoded = (["key", "value"] as const).filter(
     (part) => again?.[part] != null && (part === "key" ? again.decodedKey : again.decodedValue) === null && subjects.data?.some(({ subject }) => subject === `${topic}-${part}`),
   );
@@ -26,6 +29,12 @@ export function ProduceDialog({ topic, again, onClose }: { topic: string; again?
             This record's {unencoded.join(" and ")} was stored without a schema, but the topic now has one. The gateway will encode it with that schema or reject it, so the new record will have different bytes.
           </Notice>
         )}
+        {again === undefined && <Failure of={subjects} title="The topic's schemas could not be loaded" />}
+        {again === undefined &&
+          (["key", "value"] as const).map((part) => {
+            const row = subjects.data?.find(({ subject }) => subject === `${topic}-${part}`);
+            return row && <SchemaHint key={part} row={row} part={part} onSample={(json) => setDraft({ ...draft, [part]: text(part === "key" ? json : indented(json)) })} />;
+          })}
         <ProduceForm
           topic={topic}
           draft={draft}

@@ -56,7 +56,7 @@ export function Records() {
           onColumns: (records) => setOffered(knownFields(records, reader)),
         };
   return (
-    <div className={styles.stack} data-finds={search.filter !== undefined}>
+    <div className={styles.stack}>
       <RecordFilters topic={topic.name} partitions={topic.partitions} />
       <HeldBack topic={topic.name} />
       {search.live !== true && <VolumeBars topic={topic.name} />}

@@ -1,4 +1,4 @@
-import { getRouteApi, Link, Outlet } from "@tanstack/react-router";
+import { getRouteApi, Link, Outlet, useMatchRoute } from "@tanstack/react-router";
 import { createContext, lazy, Suspense, useContext, useState } from "react";
 import { deleteTopic } from "../../api/admin";
 import { recreated } from "../../api/plan";
@@ -58,6 +58,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
   const { name } = about;
   const { createsTopics } = useSession();
   const nowMs = useNow(TICK_MS);
+  const showsRecords = useMatchRoute()({ to: "/topics/$topic/records" }) !== false;
   const [dialog, setDialog] = useState<"copy" | "delete" | "grow" | "produce" | "purge" | null>(null);
   const compaction = compactionOf(Object.values(about.partitionsById));
   const may = (operation: string) => about.allowed?.includes(operation) !== false;
@@ -72,7 +73,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
         }
         actions={
           !about.internal && (
-            <>
+            <div className={styles.actions}>
               {may("WRITE") && (
                 <>
                   <Button onClick={() => setDialog("produce")}>Produce</Button>
@@ -97,7 +98,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
                   </Button>
                 </>
               )}
-            </>
+            </div>
           )
         }
       >
@@ -107,7 +108,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
         </span>
         <span>{kept(about)}</span>
       </PageHead>
-      <div className={styles.facts}>
+      <div className={styles.facts} data-yields={showsRecords}>
         <Facts>
           <Fact name="Records in">{perSecond(about.recordsInPerS)}</Fact>
           <Fact name="Bytes in">{bytesPerSecond(about.bytesInPerS)}</Fact>

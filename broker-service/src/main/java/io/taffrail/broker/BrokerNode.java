@@ -210,6 +210,7 @@ public final class BrokerNode implements AutoCloseable {
                             access,
                             this::compactorActivity,
                             new TransactionPartitions(client, link::image, TRANSACTION_LANES),
+                            observer,
                             clock,
                             new SplittableRandom(clock.nanoTime()));
             var audits = AuditTrail.through(link);

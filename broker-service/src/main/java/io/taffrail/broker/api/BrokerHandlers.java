@@ -28,6 +28,7 @@ import io.taffrail.protocol.api.TopicCreation;
 import io.taffrail.protocol.api.TransactionPartitions;
 import io.taffrail.protocol.link.ControllerLink;
 import io.taffrail.protocol.server.ApiHandler;
+import io.taffrail.protocol.server.RequestObserver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -55,6 +56,7 @@ public final class BrokerHandlers {
             Supplier<AccessRules> access,
             Supplier<@Nullable CompactorActivity> compactor,
             TransactionPartitions transactions,
+            RequestObserver requests,
             Clock clock,
             RandomGenerator random) {
         var handlers = new ArrayList<ApiHandler>();
@@ -78,6 +80,7 @@ public final class BrokerHandlers {
         handlers.add(new StrayLogsHandler(store, partitions));
         handlers.add(new DescribeProducersHandler(partitions));
         handlers.add(new BrokerCountersHandler(partitions, store::directories, clock));
+        handlers.add(new BrokerStatsHandler(partitions, requests));
         handlers.add(new BrokerCompactionHandler(partitions, Partition::compaction, compactor));
         handlers.add(new PartitionStandingHandler(partitions));
         var creation = new TopicCreation(link);

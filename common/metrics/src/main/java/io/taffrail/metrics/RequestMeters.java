@@ -8,6 +8,8 @@ import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.protocol.server.RequestObserver;
 import io.taffrail.protocol.server.ServerConfig;
 import io.taffrail.protocol.wire.Api;
+import io.taffrail.protocol.wire.BrokerStats;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -122,5 +124,17 @@ public final class RequestMeters implements RequestObserver {
                     timed.timer().count(),
                     timed.timer().totalTime(TimeUnit.MILLISECONDS));
         }
+    }
+
+    @Override
+    public List<BrokerStats.Requests> totals() {
+        return requests.values().stream()
+                .map(timed ->
+                        new BrokerStats.Requests(
+                                timed.api().name(),
+                                timed.timer().count(),
+                                (long) timed.timer().totalTime(TimeUnit.MICROSECONDS),
+                                (long) timed.timer().max(TimeUnit.MICROSECONDS)))
+                .toList();
     }
 }

@@ -153,6 +153,7 @@ final class ApiRules {
         // who may describe the cluster or the topic, as Kafka's DescribeLogDirs is.
         rules.put(ApiCatalog.HISTORY, OwnRules::history);
         rules.put(ApiCatalog.BROKER_COUNTERS, clusterOrClose(DESCRIBE));
+        rules.put(ApiCatalog.BROKER_STATS, clusterOrClose(DESCRIBE));
         rules.put(ApiCatalog.BROKER_COMPACTION, OwnRules::brokerCompaction);
         rules.put(ApiCatalog.REFUSED_WRITES, clusterOrClose(DESCRIBE));
         rules.put(ApiCatalog.GROUP_REBALANCES, clusterOrClose(DESCRIBE));

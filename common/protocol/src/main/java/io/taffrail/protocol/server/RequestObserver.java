@@ -1,6 +1,8 @@
 package io.taffrail.protocol.server;
 
 import io.taffrail.protocol.wire.Api;
+import io.taffrail.protocol.wire.BrokerStats;
+import java.util.List;
 
 /** Told what happens on a listener, for metrics; called on event loops, so it must be quick. */
 public interface RequestObserver {
@@ -37,4 +39,9 @@ public interface RequestObserver {
 
     /** A client has asked for more than it may. Any thread. */
     default void onLack() {}
+
+    /** The completed requests of each API; empty if they are not measured. Any thread. */
+    default List<BrokerStats.Requests> totals() {
+        return List.of();
+    }
 }

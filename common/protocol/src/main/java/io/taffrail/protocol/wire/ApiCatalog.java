@@ -21,6 +21,9 @@ public final class ApiCatalog {
     /** What a broker has counted. */
     public static final short BROKER_COUNTERS = 20_001;
 
+    /** A gateway reads the JVM and request statistics of a broker. */
+    public static final short BROKER_STATS = 20_020;
+
     /** Lines of the cluster's history, from a controller. */
     public static final short HISTORY = 20_002;
 
@@ -103,6 +106,7 @@ public final class ApiCatalog {
                 "BrokerCounters",
                 BrokerCountersRequest::new,
                 BrokerCountersResponse::new);
+        add(apis, BROKER_STATS, "BrokerStats", BrokerStatsRequest::new, BrokerStatsResponse::new);
         add(apis, HISTORY, "History", HistoryRequest::new, HistoryResponse::new);
         add(
                 apis,

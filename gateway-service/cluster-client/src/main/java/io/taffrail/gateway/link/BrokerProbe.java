@@ -1,7 +1,9 @@
 package io.taffrail.gateway.link;
 
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCounters;
+import io.taffrail.protocol.wire.BrokerStats;
 import io.taffrail.protocol.wire.PartitionStanding;
 import io.taffrail.protocol.wire.RefusedWrites;
 import io.taffrail.protocol.wire.StrayLogsRequest;
@@ -37,6 +39,18 @@ public interface BrokerProbe {
     default CompletableFuture<Answer<BrokerCompaction>> compaction(
             int brokerId, @Nullable String topic) {
         return CompletableFuture.completedFuture(Answer.of(BrokerCompaction.NONE));
+    }
+
+    /**
+     * The broker's JVM and request times. A broker of an older release does not report them.
+     *
+     * @param includesLogs whether to add the size of each replica
+     */
+    default CompletableFuture<Answer<BrokerStats>> stats(int brokerId, boolean includesLogs) {
+        return CompletableFuture.completedFuture(
+                Answer.refused(
+                        Rejection.INVALID_REQUEST,
+                        "broker " + brokerId + " reports no statistics"));
     }
 
     /** Counts, lists, adopts or removes stray logs. A broker of an older release reports none. */

@@ -2,12 +2,14 @@ package io.taffrail.gateway.lag;
 
 import io.taffrail.gateway.link.GroupDirectory.Description;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The committed offsets of a group, and the partitions that its members read now.
@@ -24,6 +26,25 @@ public record GroupProgress(
         Set<TopicPartition> assigned = new HashSet<>();
         group.members().forEach(member -> assigned.addAll(member.assigned()));
         return new GroupProgress(group.group(), committed, assigned);
+    }
+
+    /**
+     * Adds the other partitions of the topics in which the group has committed. A group without
+     * members has no assignment, but its next consumer reads those too.
+     */
+    public GroupProgress withWholeTopics(MetadataImage image) {
+        Set<TopicPartition> all = new HashSet<>(assigned);
+        committed.keySet().stream()
+                .map(TopicPartition::topic)
+                .distinct()
+                .flatMap(name -> Stream.ofNullable(image.topic(name)))
+                .forEach(topic ->
+                        topic.partitions()
+                                .forEach(each ->
+                                        all.add(
+                                                new TopicPartition(
+                                                        topic.name(), each.partition()))));
+        return new GroupProgress(group, committed, all);
     }
 
     /** By topic, then by partition. */

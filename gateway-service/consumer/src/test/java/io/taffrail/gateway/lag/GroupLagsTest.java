@@ -36,6 +36,18 @@ class GroupLagsTest {
     }
 
     @Test
+    void aGroupWithoutMembersHasLagInTheUncommittedPartitionsOfItsTopics() {
+        var group = new GroupProgress("g", Map.of(FIRST, 0L), Set.of());
+
+        assertThat(group.withWholeTopics(cluster.image()).partitions()).contains(FIRST, SECOND);
+        assertThat(
+                        new GroupProgress("g", Map.of(), Set.of())
+                                .withWholeTopics(cluster.image())
+                                .partitions())
+                .isEmpty();
+    }
+
+    @Test
     void theAgeOfTheFirstUnreadRecordIsTheLagInTime() {
         write(FIRST, 10);
         Lag lag = only(committed(FIRST, 4));

@@ -10,6 +10,7 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCounters;
+import io.taffrail.protocol.wire.BrokerStats;
 import io.taffrail.protocol.wire.RefusedWrites;
 import io.taffrail.protocol.wire.StrayLogsRequest;
 import io.taffrail.protocol.wire.StrayLogsResponse;
@@ -37,6 +38,7 @@ final class BrokerPolls {
     private final Map<Integer, List<RefusedWrites>> refused = new ConcurrentHashMap<>();
     private final Map<Integer, BrokerCompaction> compactions = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> strays = new ConcurrentHashMap<>();
+    private final Map<Integer, StatsWindow> stats = new ConcurrentHashMap<>();
     private final Set<Integer> asked = ConcurrentHashMap.newKeySet();
 
     // Summed again only when a sample has changed.
@@ -59,6 +61,7 @@ final class BrokerPolls {
         refused.keySet().retainAll(brokers);
         compactions.keySet().retainAll(brokers);
         strays.keySet().retainAll(brokers);
+        stats.keySet().retainAll(brokers);
         for (int id : brokers) {
             if (asked.add(id)) {
                 ask(id);
@@ -89,6 +92,15 @@ final class BrokerPolls {
                                 answer instanceof Answer.Given<StrayLogsResponse> given
                                         ? given.value().count()
                                         : 0));
+        probe.stats(id, false)
+                .thenAccept(answer -> {
+                    if (answer instanceof Answer.Given<BrokerStats> given) {
+                        stats.compute(
+                                id,
+                                (_, earlier) ->
+                                        StatsWindow.of(earlier, given.value(), clock.nowMs()));
+                    }
+                });
         BrokerSample before = samples.get(id);
         long known = before == null ? BrokerCounters.NOTHING : before.counters().stamp();
         probe.counters(id, known, null)
@@ -107,6 +119,12 @@ final class BrokerPolls {
     @Nullable BrokerSample of(int brokerId) {
         BrokerSample sample = samples.get(brokerId);
         return sample == null || clock.nowMs() - sample.atMs() > SILENT_MS ? null : sample;
+    }
+
+    /** The JVM and the requests of a broker; null when they are older than 5 seconds. */
+    @Nullable StatsWindow stats(int brokerId) {
+        StatsWindow window = stats.get(brokerId);
+        return window == null || clock.nowMs() - window.atMs() > SILENT_MS ? null : window;
     }
 
     /** The sum of all brokers that tell their rates; null when none does. */

@@ -20,6 +20,25 @@ public sealed interface Channel {
     record Nodes() implements Channel {}
 
     /**
+     * A broker with a page of its replicas.
+     *
+     * @param q a part of the topic's name, in any case; empty for all
+     */
+    record Broker(int id, String q, ReplicaSort sort, boolean isDescending, int offset, int limit)
+            implements Channel {
+
+        public Broker {
+            requirePage(offset, limit);
+        }
+    }
+
+    /** Sort orders of a broker's replicas. */
+    enum ReplicaSort {
+        NAME,
+        SIZE
+    }
+
+    /**
      * A page of topics.
      *
      * @param q a part of the name, in any case; empty for all
@@ -132,6 +151,14 @@ public sealed interface Channel {
         return switch (channel) {
             case "overview" -> new Overview();
             case "nodes" -> new Nodes();
+            case "broker" ->
+                    new Broker(
+                            parameters.integer("name", -1),
+                            parameters.text("q", ""),
+                            parameters.oneOf("sort", ReplicaSort.class, ReplicaSort.NAME),
+                            parameters.isDescending(),
+                            parameters.integer("offset", 0),
+                            parameters.integer("limit", 100));
             case "topics" ->
                     new Topics(
                             parameters.text("q", ""),
@@ -163,7 +190,7 @@ public sealed interface Channel {
                     throw new BadChannel(
                             "unknown channel "
                                     + channel
-                                    + ": use overview, nodes, topics, topic, groups, group, transactions, events or series");
+                                    + ": use overview, nodes, topics, topic, groups, group, broker, transactions, events or series");
         };
     }
 

@@ -64,6 +64,7 @@ public final class Dashboard {
     private final GroupSnapshots groups;
     private final TopicLookup topics;
     private final GroupLookup groupLookup;
+    private final BrokerLookup brokerLookup;
     private final TransactionLookup transactions;
     private final HangingTransactions hanging;
     private final int partitionsMax;
@@ -106,8 +107,9 @@ public final class Dashboard {
         this.clock = clock;
         this.brokers = new BrokerPolls(sources.brokers(), metadata, clock);
         this.quorum = new CachedQuorum(sources.operations(), clock);
-        this.groups = new GroupSnapshots(sources.groups(), lags, clock, readsMax);
-        this.groupLookup = new GroupLookup(sources.groups(), lags, clock, readsMax);
+        this.groups = new GroupSnapshots(sources.groups(), metadata, lags, clock, readsMax);
+        this.groupLookup = new GroupLookup(sources.groups(), metadata, lags, clock, readsMax);
+        this.brokerLookup = new BrokerLookup(sources.brokers(), brokers, clock);
         this.transactions =
                 new TransactionLookup(
                         sources.transactions(), sources.reader(), partitionsMax, clock);
@@ -195,6 +197,7 @@ public final class Dashboard {
             case Channel.Overview _ -> overview(access);
             case Channel.Nodes _ ->
                     quorum.newest().thenApply(seen -> Answer.of(views(seen, null).nodes()));
+            case Channel.Broker asked -> brokerLookup.detail(asked, metadata.image(), access);
             case Channel.Topics asked ->
                     newestGroups(access)
                             .thenApply(snapshot ->

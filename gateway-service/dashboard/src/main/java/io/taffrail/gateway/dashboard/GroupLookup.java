@@ -5,6 +5,7 @@ import io.taffrail.gateway.dashboard.GroupViews.GroupDetail;
 import io.taffrail.gateway.lag.GroupLags;
 import io.taffrail.gateway.lag.GroupProgress;
 import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.GroupDirectory;
 import io.taffrail.gateway.link.GroupDirectory.Standing;
 import io.taffrail.kernel.fault.Rejection;
@@ -20,12 +21,19 @@ import org.jspecify.annotations.Nullable;
 final class GroupLookup {
 
     private final GroupDirectory directory;
+    private final ClusterMetadata metadata;
     private final GroupLags lags;
     private final Clock clock;
     private final int readsMax;
 
-    GroupLookup(GroupDirectory directory, GroupLags lags, Clock clock, int readsMax) {
+    GroupLookup(
+            GroupDirectory directory,
+            ClusterMetadata metadata,
+            GroupLags lags,
+            Clock clock,
+            int readsMax) {
         this.directory = directory;
+        this.metadata = metadata;
         this.lags = lags;
         this.clock = clock;
         this.readsMax = readsMax;
@@ -54,7 +62,9 @@ final class GroupLookup {
 
     private CompletableFuture<Answer<GroupDetail>> measure(
             Standing standing, @Nullable GroupEntry entry) {
-        var progress = GroupProgress.of(standing.description(), standing.committed());
+        var progress =
+                GroupProgress.of(standing.description(), standing.committed())
+                        .withWholeTopics(metadata.image());
         return lags.of(List.of(progress), List.of(), readsMax)
                 .thenApplyAsync(round ->
                         Answer.of(

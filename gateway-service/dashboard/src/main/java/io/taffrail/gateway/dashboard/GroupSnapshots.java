@@ -3,6 +3,7 @@ package io.taffrail.gateway.dashboard;
 import io.taffrail.gateway.lag.GroupLags;
 import io.taffrail.gateway.lag.GroupProgress;
 import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.GroupDirectory;
 import io.taffrail.gateway.link.GroupDirectory.Listed;
 import io.taffrail.gateway.link.GroupDirectory.Standing;
@@ -31,14 +32,21 @@ final class GroupSnapshots {
     private static final long STALE_MS_MAX = 30_000;
 
     private final GroupDirectory directory;
+    private final ClusterMetadata metadata;
     private final GroupLags lags;
     private final Clock clock;
     private final int readsMax;
     private volatile @Nullable GroupSnapshot newest;
     private @Nullable CompletableFuture<Answer<GroupSnapshot>> underWay;
 
-    GroupSnapshots(GroupDirectory directory, GroupLags lags, Clock clock, int readsMax) {
+    GroupSnapshots(
+            GroupDirectory directory,
+            ClusterMetadata metadata,
+            GroupLags lags,
+            Clock clock,
+            int readsMax) {
         this.directory = directory;
+        this.metadata = metadata;
         this.lags = lags;
         this.clock = clock;
         this.readsMax = readsMax;
@@ -143,7 +151,9 @@ final class GroupSnapshots {
                             .forEach(standing ->
                                     progress.add(
                                             GroupProgress.of(
-                                                    standing.description(), standing.committed())));
+                                                            standing.description(),
+                                                            standing.committed())
+                                                    .withWholeTopics(metadata.image())));
                     return lags.of(progress, List.of(), readsMax)
                             // Off the connection's thread: there may be many groups.
                             .thenCombineAsync(

@@ -33,6 +33,7 @@ final class SeriesRecorder {
                     if (sample != null) {
                         rates("broker/" + broker.id() + "/", sample.rates());
                     }
+                    stats("broker/" + broker.id() + "/", brokers.stats(broker.id()));
                 });
         brokers.topics()
                 .forEach((topic, sample) -> {
@@ -53,6 +54,16 @@ final class SeriesRecorder {
             book.putMean(prefix + "records_in", measured.recordsInPerS());
             book.putMean(prefix + "bytes_in", measured.bytesInPerS());
             book.putMean(prefix + "bytes_out", measured.bytesOutPerS());
+        }
+    }
+
+    private void stats(String prefix, @Nullable StatsWindow stats) {
+        if (stats != null) {
+            book.putPeak(prefix + "heap_bytes", stats.jvm().heapUsedBytes());
+            Double produceMs = stats.latestMeanMs("Produce");
+            if (produceMs != null) {
+                book.putMean(prefix + "produce_ms", produceMs);
+            }
         }
     }
 

@@ -24,6 +24,7 @@ public record Update(String type, JsonNode data) {
             case Channel.Events _ -> newEvents(before, after);
             case Channel.Overview _,
                     Channel.Nodes _,
+                    Channel.Broker _,
                     Channel.Topics _,
                     Channel.Topic _,
                     Channel.Groups _,

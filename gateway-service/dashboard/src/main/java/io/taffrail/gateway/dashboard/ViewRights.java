@@ -49,7 +49,7 @@ public final class ViewRights {
                     "a browser token is valid for records, not for the dashboard");
         }
         return switch (channel) {
-            case Channel.Overview _, Channel.Nodes _, Channel.Events _ ->
+            case Channel.Overview _, Channel.Nodes _, Channel.Broker _, Channel.Events _ ->
                     caller.objectionOnCluster(Operation.DESCRIBE);
             case Channel.Topics _, Channel.Groups _, Channel.Transactions _ -> caller.end();
             case Channel.Topic topic -> ofTopic(topic.name(), caller);
@@ -72,6 +72,7 @@ public final class ViewRights {
         return switch (channel) {
             case Channel.Nodes _, Channel.Series _ -> false;
             case Channel.Overview _,
+                    Channel.Broker _,
                     Channel.Events _,
                     Channel.Topics _,
                     Channel.Topic _,

@@ -191,6 +191,7 @@ public final class RouteTable {
 
             GET    /ui/v1/overview                                       DESCRIBE CLUSTER
             GET    /ui/v1/nodes                                          DESCRIBE CLUSTER
+            GET    /ui/v1/brokers/{broker}                               DESCRIBE CLUSTER
             GET    /ui/v1/events                                         DESCRIBE CLUSTER
             GET    /ui/v1/series                                         body DESCRIBE CLUSTER
             GET    /ui/v1/topics                                         listed DESCRIBE TOPIC

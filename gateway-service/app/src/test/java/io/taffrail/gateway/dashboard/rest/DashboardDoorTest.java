@@ -103,6 +103,19 @@ class DashboardDoorTest {
     }
 
     @Test
+    void aBrokerListsItsReplicasEvenIfItReportsNoStatistics() throws Exception {
+        gateway.cluster().addTopic("hosted", 12);
+
+        JsonNode broker = get("/ui/v1/brokers/1?q=hosted&order=desc&limit=2");
+
+        assertThat(broker.at("/total").asInt()).isEqualTo(12);
+        assertThat(broker.at("/items").findValuesAsString("partition")).containsExactly("11", "10");
+        assertThat(broker.at("/items/0/leader").asInt()).isEqualTo(1);
+        assertThat(broker.at("/items/0/sizeBytes").isNull()).isTrue();
+        assertThat(broker.at("/requests").isNull()).isTrue();
+    }
+
+    @Test
     void topicsAreFilteredSortedAndPaged() throws Exception {
         for (String name : List.of("page-a", "page-b", "page-c")) {
             gateway.cluster().addTopic(name, name.equals("page-b") ? 5 : 1);
@@ -170,7 +183,7 @@ class DashboardDoorTest {
     @Test
     void groupsAreSortedByLagAndOneHasItsPartitions() throws Exception {
         gateway.cluster().addTopic("lagging", 2);
-        gateway.groups().commit("lag-small", "", -1, Map.of(new TopicPartition("lagging", 0), 0L));
+        gateway.groups().commit("lag-small", "", -1, Map.of(new TopicPartition("lagging", 0), 1L));
         gateway.groups()
                 .commit(
                         "lag-large",
@@ -197,7 +210,8 @@ class DashboardDoorTest {
             JsonNode page = get("/ui/v1/groups?q=lag-&sort=lag&order=desc");
             assertThat(page.at("/total").asInt()).isEqualTo(3);
             assertThat(page.at("/items").findValuesAsString("lagRecords"))
-                    .containsExactly("3", "3", "1");
+                    .as("lag-small has consumed partition 0, and has no commit in partition 1")
+                    .containsExactly("3", "3", "2");
             assertThat(page.at("/items").findValuesAsString("group"))
                     .containsExactly("lag-large", "lag-member", "lag-small");
             assertThat(page.at("/items/0/lagSeconds").asDouble()).isNotNegative();

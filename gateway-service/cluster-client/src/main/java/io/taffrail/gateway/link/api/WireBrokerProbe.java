@@ -17,6 +17,9 @@ import io.taffrail.protocol.wire.BrokerCompactionResponse;
 import io.taffrail.protocol.wire.BrokerCounters;
 import io.taffrail.protocol.wire.BrokerCountersRequest;
 import io.taffrail.protocol.wire.BrokerCountersResponse;
+import io.taffrail.protocol.wire.BrokerStats;
+import io.taffrail.protocol.wire.BrokerStatsRequest;
+import io.taffrail.protocol.wire.BrokerStatsResponse;
 import io.taffrail.protocol.wire.PartitionStanding;
 import io.taffrail.protocol.wire.PartitionStandingRequest;
 import io.taffrail.protocol.wire.PartitionStandingResponse;
@@ -66,6 +69,24 @@ final class WireBrokerProbe implements BrokerProbe {
                         response == null
                                 ? Refusals.unreachable(failure, "broker " + brokerId)
                                 : Answer.of(response.counters()));
+    }
+
+    @Override
+    public CompletableFuture<Answer<BrokerStats>> stats(int brokerId, boolean includesLogs) {
+        NodeAddress address = addressOf(brokerId);
+        if (address == null) {
+            return notRegistered(brokerId);
+        }
+        return requests.send(
+                        address,
+                        LANE,
+                        new BrokerStatsRequest(includesLogs),
+                        TIMEOUT_MS,
+                        BrokerStatsResponse.class)
+                .handle((response, failure) ->
+                        response == null
+                                ? Refusals.unreachable(failure, "broker " + brokerId)
+                                : Answer.of(response.stats()));
     }
 
     @Override

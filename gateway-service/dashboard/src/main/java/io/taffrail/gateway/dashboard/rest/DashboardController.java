@@ -3,6 +3,7 @@ package io.taffrail.gateway.dashboard.rest;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.dashboard.BrokerViews.BrokerDetail;
 import io.taffrail.gateway.dashboard.Channel;
 import io.taffrail.gateway.dashboard.ClusterViews.Nodes;
 import io.taffrail.gateway.dashboard.ClusterViews.Overview;
@@ -46,6 +47,42 @@ public final class DashboardController {
     @GetMapping("/nodes")
     Nodes nodes() {
         return views.get(new Channel.Nodes(), Nodes.class);
+    }
+
+    /** A broker's JVM and request latency, and a page of its replicas. */
+    @GetMapping("/brokers/{broker}")
+    BrokerDetail broker(
+            @PathVariable("broker") int broker,
+            @Parameter(description = "a substring of the topic name")
+                    @RequestParam(defaultValue = "")
+                    String q,
+            @Parameter(schema = @Schema(allowableValues = {"name", "size"}))
+                    @RequestParam(defaultValue = "name")
+                    String sort,
+            @Parameter(schema = @Schema(allowableValues = {"asc", "desc"}))
+                    @RequestParam(defaultValue = "asc")
+                    String order,
+            @Parameter(description = "the number of items to skip")
+                    @RequestParam(defaultValue = "0")
+                    int offset,
+            @Parameter(description = "the maximum number of items, up to 1000")
+                    @RequestParam(defaultValue = LIMIT)
+                    int limit) {
+        Map<String, String> query =
+                Map.of(
+                        "name",
+                        Integer.toString(broker),
+                        "q",
+                        q,
+                        "sort",
+                        sort,
+                        "order",
+                        order,
+                        "offset",
+                        Integer.toString(offset),
+                        "limit",
+                        Integer.toString(limit));
+        return views.get(Channel.parse("broker", query::get), BrokerDetail.class);
     }
 
     /** A page of topics. */

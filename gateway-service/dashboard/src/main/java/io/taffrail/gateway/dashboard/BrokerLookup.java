@@ -1,0 +1,134 @@
+package io.taffrail.gateway.dashboard;
+
+import io.taffrail.gateway.dashboard.BrokerViews.BrokerDetail;
+import io.taffrail.gateway.dashboard.BrokerViews.HostedReplica;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.BrokerProbe;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.kernel.access.Access;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.metadata.NodeRole;
+import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.wire.BrokerStats;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Describes one broker. Its replicas come from the metadata, so they are listed while it is down.
+ */
+final class BrokerLookup {
+
+    private static final long SIZES_AGE_MS = 5_000;
+
+    private final BrokerProbe probe;
+    private final BrokerPolls polls;
+    private final Clock clock;
+    private final Map<Integer, Sizes> sizes = new ConcurrentHashMap<>();
+
+    private record Sizes(CompletableFuture<Map<TopicPartition, Long>> bytes, long atMs) {}
+
+    BrokerLookup(BrokerProbe probe, BrokerPolls polls, Clock clock) {
+        this.probe = probe;
+        this.polls = polls;
+        this.clock = clock;
+    }
+
+    CompletableFuture<Answer<BrokerDetail>> detail(
+            Channel.Broker asked, MetadataImage image, Access access) {
+        NodeImage node = image.node(asked.id());
+        if (node == null || node.role() != NodeRole.BROKER) {
+            return CompletableFuture.completedFuture(
+                    Answer.refused(
+                            Rejection.RESOURCE_NOT_FOUND,
+                            "broker " + asked.id() + " is not registered"));
+        }
+        return sizes(asked.id())
+                .thenApplyAsync(known -> Answer.of(detail(asked, image, access, known)));
+    }
+
+    private BrokerDetail detail(
+            Channel.Broker asked,
+            MetadataImage image,
+            Access access,
+            Map<TopicPartition, Long> known) {
+        Stream<HostedReplica> hosted =
+                image.topics().stream()
+                        .filter(topic -> ViewRights.mayKnowTopic(access, topic.name()))
+                        .flatMap(topic ->
+                                topic.partitions().stream()
+                                        .filter(each -> each.hasReplica(asked.id()))
+                                        .map(each ->
+                                                new HostedReplica(
+                                                        topic.name(),
+                                                        each.partition(),
+                                                        each.hasLeader() ? each.leader() : null,
+                                                        each.replicas(),
+                                                        each.isr(),
+                                                        known.get(
+                                                                new TopicPartition(
+                                                                        topic.name(),
+                                                                        each.partition())))));
+        Comparator<HostedReplica> order =
+                switch (asked.sort()) {
+                    case NAME ->
+                            Comparator.comparing(HostedReplica::topic)
+                                    .thenComparingInt(HostedReplica::partition);
+                    case SIZE ->
+                            Comparator.comparing(
+                                    HostedReplica::sizeBytes,
+                                    Comparator.nullsFirst(Comparator.naturalOrder()));
+                };
+        Pages.Cut<HostedReplica> page =
+                Pages.of(
+                        hosted,
+                        HostedReplica::topic,
+                        asked.q(),
+                        order,
+                        asked.isDescending(),
+                        asked.offset(),
+                        asked.limit());
+        StatsWindow stats = polls.stats(asked.id());
+        return new BrokerDetail(
+                page.total(),
+                page.items(),
+                stats == null ? null : stats.jvm(),
+                stats == null ? null : stats.requests());
+    }
+
+    /** Empty while the broker does not respond. */
+    private CompletableFuture<Map<TopicPartition, Long>> sizes(int id) {
+        long nowMs = clock.nowMs();
+        sizes.values().removeIf(each -> nowMs - each.atMs() > SIZES_AGE_MS);
+        return sizes.computeIfAbsent(
+                        id,
+                        _ ->
+                                new Sizes(
+                                        probe.stats(id, true)
+                                                .handleAsync((answer, _) -> {
+                                                    Map<TopicPartition, Long> bytes =
+                                                            new HashMap<>();
+                                                    if (answer
+                                                            instanceof
+                                                            Answer.Given<BrokerStats> given) {
+                                                        given.value()
+                                                                .logs()
+                                                                .forEach(log ->
+                                                                        bytes.put(
+                                                                                new TopicPartition(
+                                                                                        log.topic(),
+                                                                                        log
+                                                                                                .partition()),
+                                                                                log.sizeBytes()));
+                                                    }
+                                                    return bytes;
+                                                }),
+                                        nowMs))
+                .bytes();
+    }
+}

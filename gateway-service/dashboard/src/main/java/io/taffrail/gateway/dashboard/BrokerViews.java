@@ -1,0 +1,52 @@
+package io.taffrail.gateway.dashboard;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** JSON views of one broker. */
+public final class BrokerViews {
+
+    private BrokerViews() {}
+
+    /**
+     * @param total how many of the broker's replicas match, on all pages
+     * @param jvm null while the broker does not report it
+     * @param requests the APIs used in the last minute, the busiest first; null when not measured
+     */
+    public record BrokerDetail(
+            int total,
+            List<HostedReplica> items,
+            @Nullable BrokerJvm jvm,
+            @Nullable List<RequestTimes> requests) {}
+
+    /**
+     * @param leader null for an offline partition
+     * @param sizeBytes on this broker; null while it does not report it
+     */
+    public record HostedReplica(
+            String topic,
+            int partition,
+            @Nullable Integer leader,
+            List<Integer> replicas,
+            List<Integer> isr,
+            @Nullable Long sizeBytes) {}
+
+    /**
+     * @param cpuPercent of one CPU in the last minute; null when not measured, as is the next
+     * @param gcPercent the share of the last minute that was spent on garbage collection
+     */
+    public record BrokerJvm(
+            long uptimeMs,
+            long heapUsedBytes,
+            long heapMaxBytes,
+            int threads,
+            @Nullable Double cpuPercent,
+            @Nullable Double gcPercent) {}
+
+    /**
+     * The time from a request's last byte to its response, including waiting.
+     *
+     * @param maxMs of about the last two minutes
+     */
+    public record RequestTimes(String api, double perS, double meanMs, double maxMs) {}
+}
