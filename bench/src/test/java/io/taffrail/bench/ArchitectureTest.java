@@ -20,6 +20,7 @@ class ArchitectureTest {
                 .that()
                 .resideInAnyPackage(
                         "io.taffrail.bench.load",
+                        "io.taffrail.bench.capacity",
                         "io.taffrail.bench.sockets",
                         "io.taffrail.bench.subscribers",
                         "io.taffrail.bench.faults")

@@ -1,0 +1,191 @@
+package io.taffrail.bench.capacity;
+
+import io.taffrail.bench.LoadOptions;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+
+/**
+ * Runs each load against each server in turn, with the servers on core 0 and this process on core
+ * 1, and prints medians as a Markdown table. Each ratio is the first server's value divided by
+ * another's.
+ */
+public final class Capacity {
+    private static final int WARM_UP_SECONDS_MAX = 30;
+
+    /**
+     * A rate has levelled off when it has not exceeded its best by this factor for some seconds.
+     */
+    private static final double LEVEL = 1.03;
+
+    private static final int LEVEL_SECONDS = 3;
+
+    private final List<Server> servers;
+    private final int rounds;
+    private final int seconds;
+    private final int replicas;
+    private final Path disk;
+    private final String synced;
+    private final Replay replay = new Replay();
+
+    /** By measure, then by server. */
+    private final Map<String, Map<Server, List<Double>>> values = new LinkedHashMap<>();
+
+    private Capacity(LoadOptions options) {
+        servers = Arrays.stream(options.text("servers").split(",")).map(Server::parse).toList();
+        rounds = options.count("rounds", 5);
+        seconds = options.count("seconds", 2);
+        replicas = options.count("replicas", 1);
+        synced = options.text("synced", "");
+        disk = Path.of(options.text("disk"));
+    }
+
+    public static void main(String[] args)
+            throws IOException, InterruptedException, ExecutionException {
+        var options =
+                new LoadOptions(
+                        args,
+                        "servers",
+                        "loads",
+                        "rounds",
+                        "seconds",
+                        "replicas",
+                        "disk",
+                        "synced");
+        var capacity = new Capacity(options);
+        List<Load> loads =
+                Arrays.stream(options.text("loads").split(",")).map(Load::named).toList();
+        Server.run("taskset", "-apc", "1", String.valueOf(ProcessHandle.current().pid()));
+        capacity.printHeader();
+        for (Load load : loads) {
+            capacity.measure(load);
+            capacity.printRows(load);
+        }
+    }
+
+    private void measure(Load load) throws IOException, InterruptedException, ExecutionException {
+        var topics = new LinkedHashMap<Server, LoadTopic>();
+        for (Server server : servers) {
+            if (server.name().equals(synced) && (load == Load.UNSYNCED || load == Load.FETCH)) {
+                continue;
+            }
+            server.pin("0,1");
+            var topic = new LoadTopic(load, server, replicas, server.name().equals(synced), replay);
+            topics.put(server, topic);
+            warmUp(topic);
+        }
+        for (Server server : servers) {
+            server.pin("0");
+        }
+        for (int round = 0; round < rounds; round++) {
+            for (var each : (round % 2 == 0 ? topics : topics.reversed()).entrySet()) {
+                round(each.getKey(), each.getValue());
+            }
+            if (load == Load.UNSYNCED) {
+                add("one durable write (µs)", servers.getFirst(), DiskFloor.medianUs(disk));
+            }
+        }
+        for (var each : topics.entrySet()) {
+            countSystemCalls(each.getKey(), each.getValue());
+        }
+    }
+
+    private void warmUp(LoadTopic topic) throws IOException {
+        double best = 0;
+        for (int second = 0, level = 0;
+                second < WARM_UP_SECONDS_MAX && level < LEVEL_SECONDS;
+                second++) {
+            double rate = topic.run(replay, 1).perSecond();
+            level = rate < best * LEVEL ? level + 1 : 0;
+            best = Math.max(best, rate);
+        }
+    }
+
+    private void round(Server server, LoadTopic topic) throws IOException, InterruptedException {
+        // What the last server left in the page cache must not be written in this one's time.
+        Server.run("sync");
+        Server.Counters before = server.counters();
+        Replay.Result result = topic.run(replay, seconds);
+        Server.Counters after = server.counters();
+        double requests = result.requests();
+        add("requests/s", server, result.perSecond());
+        add("p50 (µs)", server, result.p50Us());
+        add("p99 (µs)", server, result.p99Us());
+        add("CPU per request (µs)", server, (after.cpuUs() - before.cpuUs()) / requests);
+        add(
+                "context switches per request",
+                server,
+                (after.switches() - before.switches()) / requests);
+        add("disk bytes per request", server, (after.diskBytes() - before.diskBytes()) / requests);
+    }
+
+    private void countSystemCalls(Server server, LoadTopic topic) throws IOException {
+        Process perf;
+        try {
+            perf = server.countSystemCalls(2);
+        } catch (IOException noPerf) {
+            return;
+        }
+        int requests = topic.run(replay, 1).requests();
+        String count = new String(perf.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (count.matches("(?s)\\d+,.*")) {
+            add(
+                    "system calls per request",
+                    server,
+                    Double.parseDouble(count.split(",", 2)[0]) / requests);
+        }
+    }
+
+    private void add(String measure, Server server, double value) {
+        values.computeIfAbsent(measure, _ -> new LinkedHashMap<>())
+                .computeIfAbsent(server, _ -> new ArrayList<>())
+                .add(value);
+    }
+
+    private void printHeader() {
+        List<String> names = servers.stream().map(Server::name).toList();
+        System.out.println(
+                "| Load | Median | "
+                        + String.join(" | ", names)
+                        + names.stream()
+                                .skip(1)
+                                .map(name -> " | Ratio to " + name)
+                                .collect(Collectors.joining())
+                        + " |\n|---|---|"
+                        + "---:|".repeat(2 * names.size() - 1));
+    }
+
+    private void printRows(Load load) {
+        values.forEach((measure, byServer) -> {
+            List<Double> medians =
+                    servers.stream()
+                            .map(each -> median(byServer.getOrDefault(each, List.of())))
+                            .toList();
+            var row = new StringBuilder("| " + load + " | " + measure);
+            medians.forEach(median -> row.append(" | ").append(text(median)));
+            medians.stream()
+                    .skip(1)
+                    .forEach(median -> row.append(" | ").append(text(medians.getFirst() / median)));
+            System.out.println(row + " |");
+        });
+        values.clear();
+    }
+
+    private static double median(List<Double> values) {
+        List<Double> sorted = values.stream().sorted().toList();
+        return sorted.isEmpty() ? Double.NaN : sorted.get(sorted.size() / 2);
+    }
+
+    private static String text(double value) {
+        String format = value >= 100 ? "%,.0f" : value >= 10 ? "%.1f" : "%.2f";
+        return Double.isFinite(value) ? String.format(Locale.ROOT, format, value) : "";
+    }
+}

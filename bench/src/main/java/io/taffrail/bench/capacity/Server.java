@@ -1,0 +1,85 @@
+package io.taffrail.bench.capacity;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The processes of a node or a cluster, and what Linux counts for them. */
+record Server(String name, String bootstrap, List<String> pids) {
+    private static final long TICK_US = 10_000;
+
+    record Counters(long cpuUs, long switches, long diskBytes) {}
+
+    /** Parses {@code name=host:port/pid/pid}. */
+    static Server parse(String text) {
+        List<String> parts = List.of(text.split("[=/]", -1));
+        return new Server(parts.get(0), parts.get(1), parts.subList(2, parts.size()));
+    }
+
+    void pin(String cores) throws IOException, InterruptedException {
+        for (String pid : pids) {
+            // It fails when a thread ends meanwhile.
+            run("taskset", "-apc", cores, pid);
+        }
+    }
+
+    static void run(String... command) throws IOException, InterruptedException {
+        new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start()
+                .waitFor();
+    }
+
+    Counters counters() throws IOException {
+        long ticks = 0;
+        long switches = 0;
+        long diskBytes = 0;
+        for (String pid : pids) {
+            Path process = Path.of("/proc", pid);
+            String[] stat =
+                    Files.readString(process.resolve("stat"))
+                            .replaceFirst(".*\\) ", "")
+                            .split(" ", -1);
+            ticks += Long.parseLong(stat[11]) + Long.parseLong(stat[12]);
+            diskBytes += sum(process.resolve("io"), "write_bytes:.*");
+            try (Stream<Path> threads = Files.list(process.resolve("task"))) {
+                for (Path thread : threads.toList()) {
+                    switches += sum(thread.resolve("status"), ".*ctxt_switches:.*");
+                }
+            }
+        }
+        return new Counters(ticks * TICK_US, switches, diskBytes);
+    }
+
+    private static long sum(Path file, String linePattern) throws IOException {
+        try {
+            return Files.readAllLines(file).stream()
+                    .filter(line -> line.matches(linePattern))
+                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                    .sum();
+        } catch (NoSuchFileException threadEnded) {
+            return 0;
+        }
+    }
+
+    /** Starts counting system calls with perf, which slows the server down. */
+    Process countSystemCalls(int seconds) throws IOException {
+        return new ProcessBuilder(
+                        "perf",
+                        "stat",
+                        "-x,",
+                        "-e",
+                        "raw_syscalls:sys_enter",
+                        "-p",
+                        String.join(",", pids),
+                        "--",
+                        "sleep",
+                        String.valueOf(seconds))
+                .redirectErrorStream(true)
+                .start();
+    }
+}
