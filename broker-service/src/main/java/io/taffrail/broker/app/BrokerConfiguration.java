@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.taffrail.broker.BrokerConfig;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.kernel.runtime.ThreadCounts;
 import io.taffrail.protocol.client.ControllerAddresses;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.security.NodeTrust;
@@ -27,8 +28,6 @@ import org.springframework.context.annotation.Import;
 @EnableConfigurationProperties(BrokerProperties.class)
 @Import({ScrapeConfiguration.class, SecurityConfiguration.class})
 public class BrokerConfiguration {
-
-    private static final int LOOPS_MAX = 4;
 
     @Bean
     BrokerLifecycle brokerLifecycle(
@@ -100,8 +99,8 @@ public class BrokerConfiguration {
     }
 
     private static int loops(BrokerProperties properties) {
-        // Half, because connections and the disk have threads too: one hand-over less beats a loop.
-        int half = Runtime.getRuntime().availableProcessors() / 2;
-        return properties.loops() == 0 ? Math.clamp(half, 1, LOOPS_MAX) : properties.loops();
+        return properties.loops() == 0
+                ? ThreadCounts.OF_PROCESS.partitionLoops()
+                : properties.loops();
     }
 }

@@ -24,7 +24,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param rack the broker's rack, used to spread replicas
  * @param logDirectories the log directories, one per disk
  * @param controllers all controllers, as host:port
- * @param loops the number of threads that write to logs; 0 for one per two CPUs, up to 4
+ * @param loops the number of threads that write to logs; 0 for one per two CPUs, up to 4, or up to
+ *     16 with a larger heap
  * @param maintenanceMs how often deferred syncs and checkpoints run, in milliseconds
  * @param acceptLoss tokens from start-up errors about a missing disk, an older copy or older
  *     metadata. Each token overrides that one error and accepts the data loss that it describes

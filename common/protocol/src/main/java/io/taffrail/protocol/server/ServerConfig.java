@@ -2,6 +2,7 @@ package io.taffrail.protocol.server;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.taffrail.kernel.memory.NodeMemory;
+import io.taffrail.kernel.runtime.ThreadCounts;
 import java.lang.management.ManagementFactory;
 
 /**
@@ -61,7 +62,7 @@ public record ServerConfig(
         return new ServerConfig(
                 host,
                 port,
-                Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors())),
+                ThreadCounts.OF_PROCESS.networkThreads(),
                 REQUEST_BYTES_MAX,
                 (int) Math.min(REQUEST_BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_SHARE),
                 8 * 1024 * 1024,
