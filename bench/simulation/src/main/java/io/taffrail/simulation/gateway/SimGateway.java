@@ -98,6 +98,7 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
                         new ProducerLimits(1 << 20, 1_000, deliveryMs),
                         clock,
                         loop,
+                        loop::execute,
                         random);
         var ports =
                 new TransactionPorts(

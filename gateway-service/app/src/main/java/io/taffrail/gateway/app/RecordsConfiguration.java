@@ -98,6 +98,7 @@ class RecordsConfiguration {
                         config.producer(),
                         time.clock(),
                         time.timers(),
+                        Thread::startVirtualThread,
                         time.random());
         metadata.listen(image -> producer.keepOnly(topic -> image.topic(topic) != null));
         return producer;

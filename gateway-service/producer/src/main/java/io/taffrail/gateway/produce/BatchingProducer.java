@@ -21,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ public final class BatchingProducer {
     private final ByteBudget budget;
     private final Clock clock;
     private final Loop timers;
+    private final Executor afterRequests;
     private final RandomGenerator random;
     private final RecordForms forms;
     private final TopicDirectory topics;
@@ -50,6 +52,7 @@ public final class BatchingProducer {
     /**
      * @param schemas that records are written with
      * @param topics what each topic requires of its records
+     * @param afterRequests runs a task behind the request threads that are waiting for a CPU
      */
     public BatchingProducer(
             PartitionWriter writer,
@@ -60,6 +63,7 @@ public final class BatchingProducer {
             ProducerLimits limits,
             Clock clock,
             Loop timers,
+            Executor afterRequests,
             RandomGenerator random) {
         this.forms = new RecordForms(schemas, topics::schemaNeeds, topics::isCompacted);
         this.topics = topics;
@@ -70,6 +74,7 @@ public final class BatchingProducer {
         this.budget = new ByteBudget(limits.bufferBytes());
         this.clock = clock;
         this.timers = timers;
+        this.afterRequests = afterRequests;
         this.random = random;
     }
 
@@ -305,7 +310,15 @@ public final class BatchingProducer {
 
     private PartitionLane newLane(LaneKey key) {
         return new PartitionLane(
-                key.partition(), key.acks(), writer, producerIds, budget, limits, clock, timers);
+                key.partition(),
+                key.acks(),
+                writer,
+                producerIds,
+                budget,
+                limits,
+                clock,
+                timers,
+                afterRequests);
     }
 
     /** Removes the lanes of deleted topics, so that short-lived topics do not use up memory. */

@@ -54,6 +54,10 @@ final class GatheringBatch {
         return true;
     }
 
+    int runCount() {
+        return runs;
+    }
+
     private void addRun(Deliveries sink, int tag) {
         if (runs == sinks.length) {
             sinks = Arrays.copyOf(sinks, 2 * runs);

@@ -11,6 +11,7 @@ import io.taffrail.protocol.records.Sequence;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PartitionLane {
 
+    /** With this many senders, a request to the broker costs as much as a few of theirs. */
+    private static final int CROWD = 4;
+
     private final TopicPartition partition;
     private final Acks acks;
     private final PartitionWriter writer;
@@ -32,6 +36,7 @@ final class PartitionLane {
     private final ProducerLimits limits;
     private final Clock clock;
     private final Loop timers;
+    private final Executor afterRequests;
 
     private final ArrayDeque<GatheringBatch> waiting = new ArrayDeque<>();
 
@@ -50,7 +55,8 @@ final class PartitionLane {
             ByteBudget budget,
             ProducerLimits limits,
             Clock clock,
-            Loop timers) {
+            Loop timers,
+            Executor afterRequests) {
         this.partition = partition;
         this.acks = acks;
         this.writer = writer;
@@ -59,6 +65,7 @@ final class PartitionLane {
         this.limits = limits;
         this.clock = clock;
         this.timers = timers;
+        this.afterRequests = afterRequests;
     }
 
     /** Takes a record that the budget has counted; {@link #kick} sends it. */
@@ -174,12 +181,21 @@ final class PartitionLane {
 
     private void finish(GatheringBatch batch, Runnable tell) {
         budget.giveBack(batch.weightBytes);
-        // The next batch is sent before the outcomes of this one are reported.
+        if (batch.runCount() >= CROWD) {
+            // While the CPUs are busy with these responses, the next batch grows.
+            tell.run();
+            afterRequests.execute(this::sendNext);
+        } else {
+            sendNext();
+            tell.run();
+        }
+    }
+
+    private void sendNext() {
         synchronized (this) {
             isSending = false;
         }
         kick();
-        tell.run();
     }
 
     /**

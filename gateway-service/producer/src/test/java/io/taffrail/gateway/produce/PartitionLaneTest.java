@@ -62,7 +62,8 @@ class PartitionLaneTest {
                     budget,
                     new ProducerLimits(1 << 20, 1_000, 5_000),
                     time,
-                    time.new SteppedLoop());
+                    time.new SteppedLoop(),
+                    Runnable::run);
 
     /** A broker that rejects every batch with a value that starts with "bad". */
     private Answer<Produced> produce(ByteBuffer batch) {
