@@ -19,8 +19,8 @@ record Stage(String name, String method, boolean isUntilLeft) {
                     during("check", "ProduceHandler.handle"),
                     until("hand over to the partition's loop", "LeaderAppends.append"),
                     during("append", "PartitionLog.appendAll"),
-                    until("hand over to the thread that syncs", "SyncTask.run"),
-                    during("sync", "SyncTask.run"),
+                    until("hand over to the thread that syncs", "Journal.commit"),
+                    during("sync", "Journal.commit"),
                     until("hand over to the partition's loop", "LeaderAppends.acknowledge"),
                     until("hand over to the connection's thread", "Connection.onAnswered"),
                     during("write the answer", "Connection.onAnswered"));

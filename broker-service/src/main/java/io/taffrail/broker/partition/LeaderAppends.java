@@ -23,7 +23,6 @@ import java.util.List;
  */
 final class LeaderAppends {
 
-    private static final long EXPIRY_CHECK_MS = 100;
     private static final long PACE_CHECK_MS = 20;
 
     private final PartitionId id;
@@ -35,12 +34,12 @@ final class LeaderAppends {
     private final PendingAcks onAllReplicas = new PendingAcks();
     private final PendingAcks onLeader = new PendingAcks();
     private final ReplicationBacklog backlog = new ReplicationBacklog();
+    private final AckTimeouts timeouts;
     private final EarlyAppends earlyAppends;
     private final TransactionStarts transactionStarts;
     private final SchemaWaits schemaWaits;
 
     private List<PendingAppend> gathered = new ArrayList<>();
-    private boolean isExpiryScheduled;
 
     /** What appends meet at their partition. On the loop. */
     interface Lead {
@@ -64,6 +63,7 @@ final class LeaderAppends {
         this.traffic = traffic;
         this.disk = ports.disk();
         this.lead = lead;
+        this.timeouts = new AckTimeouts(id, loop, clock, onAllReplicas);
         this.earlyAppends = new EarlyAppends(ports.news(), loop, this::append);
         this.transactionStarts =
                 new TransactionStarts(loop, ports.clock(), this::append, this::refuse);
@@ -88,9 +88,12 @@ final class LeaderAppends {
             return;
         }
         int count = ReplicationBacklog.turnSize(gathered, lead.recompresses());
-        List<PendingAppend> batch = gathered.subList(0, count);
-        gathered = new ArrayList<>(gathered.subList(count, gathered.size()));
-        boolean hasMore = !gathered.isEmpty();
+        boolean hasMore = count < gathered.size();
+        List<PendingAppend> batch = hasMore ? gathered.subList(0, count) : gathered;
+        gathered =
+                hasMore
+                        ? new ArrayList<>(gathered.subList(count, gathered.size()))
+                        : new ArrayList<>();
         if (earlyAppends.isAwaited()) {
             earlyAppends.hold(batch);
         } else {
@@ -111,7 +114,6 @@ final class LeaderAppends {
                             log.view().endOffset(), log.view().sizeInBytes() - bytesBefore);
                 }
                 lead.onWritten(state, log);
-                expire();
             }
             case LeaderAccess.NotLeading(Rejected refusal) -> refuseUnlessEarly(batch, refusal);
             case LeaderAccess.Impaired(Rejected refusal) -> refuse(batch, refusal);
@@ -189,7 +191,10 @@ final class LeaderAppends {
             switch (results[i]) {
                 case Appended appended -> {
                     switch (append.acks()) {
-                        case ALL -> onAllReplicas.add(append, appended);
+                        case ALL -> {
+                            onAllReplicas.add(append, appended);
+                            timeouts.watch(append.deadlineNs());
+                        }
                         case LEADER -> onLeader.add(append, appended);
                         case NONE -> append.answer().accept(appended);
                     }
@@ -268,29 +273,5 @@ final class LeaderAppends {
         onAllReplicas.failAll(reason);
         onLeader.failAll(reason);
         backlog.onReplicated(Long.MAX_VALUE);
-    }
-
-    /**
-     * Sees to it that no producer waits longer for replicas than it asked for. With acks=1 the
-     * timeout does not count, as in Kafka: clients send any value there.
-     */
-    private void expire() {
-        if (isExpiryScheduled || onAllReplicas.isEmpty()) {
-            return;
-        }
-        isExpiryScheduled = true;
-        loop.schedule(
-                EXPIRY_CHECK_MS,
-                () -> {
-                    isExpiryScheduled = false;
-                    onAllReplicas.expire(
-                            clock.nanoTime(),
-                            new Rejected(
-                                    Rejection.REQUEST_TIMED_OUT,
-                                    "the records were not replicated to all in-sync replicas of "
-                                            + id
-                                            + " within the producer's timeout"));
-                    expire();
-                });
     }
 }

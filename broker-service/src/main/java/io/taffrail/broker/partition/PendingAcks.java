@@ -6,6 +6,7 @@ import io.taffrail.broker.storage.validation.AppendResult.Refused;
 import io.taffrail.kernel.fault.Rejected;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.LongConsumer;
 
 /**
  * Appends that wait until an offset passes them, in the order of their own offsets: the high
@@ -44,6 +45,10 @@ final class PendingAcks {
             }
             return isOver;
         });
+    }
+
+    void forEachDeadline(LongConsumer action) {
+        waiting.forEach(entry -> action.accept(entry.append().deadlineNs()));
     }
 
     /** Answers all: whether what they appended survives is no longer ours to say. */

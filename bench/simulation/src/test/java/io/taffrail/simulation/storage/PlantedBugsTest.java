@@ -24,6 +24,8 @@ class PlantedBugsTest {
         "an index keeps entries of a log that was cut, segment.IndexFile, truncateTo",
         "the epochs of recovered records are forgotten, log.LogRecovery, rebuildEpochs",
         "holes between segments are kept, log.LogRecovery, deleteAfter",
+        "a frame leaves out its tails, journal.JournalFrame, add",
+        "a tail's copy lacks its bytes, log.TailCopy, copy",
         "the journal is not written, journal.JournalRegion, write",
         "what the journal has is not put back, journal.JournalReplay, restore",
         "the journal remembers a log that was cut, journal.Journal, forget",

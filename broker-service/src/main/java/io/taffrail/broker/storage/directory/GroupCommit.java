@@ -1,6 +1,5 @@
 package io.taffrail.broker.storage.directory;
 
-import io.taffrail.broker.storage.journal.CommitPace;
 import io.taffrail.broker.storage.journal.CommitPlan;
 import io.taffrail.broker.storage.journal.Journal;
 import io.taffrail.broker.storage.journal.JournalSettler;
@@ -12,43 +11,45 @@ import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.kernel.runtime.OwnProcess;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /**
- * The thread that makes the logs of a directory durable, so that loops never wait for a disk. While
- * it is at it, appends gather, and what waits then is done at once, through the {@link Journal}
- * where that pays: the busier the disk, the more appends share a sync. Each loop is told of many
- * logs at once: waking it for each takes as much of a processor as a sync.
+ * Makes the logs of a directory durable, so that loops never wait for a disk. One thread writes all
+ * waiting tails to the {@link Journal} while the next ones accumulate. Logs that need their own
+ * files synced run in parallel on other threads, and do not delay the journal.
  *
- * <p>The queue needs no bound of its own, since each log has at most one sync under way.
+ * <p>The queues need no limit, since each log has at most one sync in progress.
  */
 public final class GroupCommit implements LogSyncs {
-
     private static final long FULL_DISK_RETRY_MS = 1000;
+    private static final int FILE_SYNCS_MAX = 8;
+    private static final long IDLE_THREAD_SECONDS = 10;
 
-    private final LinkedBlockingQueue<Job> jobs = new LinkedBlockingQueue<>();
     private final Thread thread;
+    private final ThreadPoolExecutor fileSyncs;
     private final Journal journal;
     private final JournalSettler settler;
     private final CommitPlan plan;
-    private final CommitPace pace = new CommitPace();
     private final Clock clock;
     private final DiskObserver observer;
 
-    /** Written under the lock: what is begun after the thread was told to stop would never run. */
+    // Guarded by this.
+    private List<Sync> waiting = new ArrayList<>();
+    private final Set<Loop> aboutToWake = new HashSet<>();
+
+    /** Written under the lock: a sync that began after the threads were stopped would never run. */
     private volatile boolean closed;
 
-    private sealed interface Job {}
-
-    private record Sync(PartitionLog log, Loop loop, SyncTask task, Runnable onSynced)
-            implements Job {}
-
-    /** The last job; it comes after all that were asked for. */
-    private record Stop() implements Job {}
+    private record Sync(PartitionLog log, Loop loop, SyncTask task, Runnable onSynced) {}
 
     /**
      * @param observer told how long each sync took
@@ -60,76 +61,102 @@ public final class GroupCommit implements LogSyncs {
         plan = new CommitPlan(journal.roomBytes());
         String name = String.valueOf(directory.path().getFileName());
         settler = new JournalSettler(name, journal, directory::fail);
+        fileSyncs =
+                new ThreadPoolExecutor(
+                        FILE_SYNCS_MAX,
+                        FILE_SYNCS_MAX,
+                        IDLE_THREAD_SECONDS,
+                        TimeUnit.SECONDS,
+                        new LinkedBlockingQueue<>(),
+                        Thread.ofPlatform().name("file-sync-" + name + "-", 0).daemon().factory());
+        fileSyncs.allowCoreThreadTimeOut(true);
         thread = Thread.ofPlatform().name("sync-" + name).daemon().start(this::run);
         OwnProcess.needs(thread, () -> closed);
     }
 
     @Override
-    public void request(PartitionLog log, Loop loop, Runnable onSynced) {
-        synchronized (this) {
-            // From then on the close of a log makes it durable.
-            SyncTask task = closed ? null : log.beginSync();
-            if (task != null) {
-                jobs.add(new Sync(log, loop, task, onSynced));
-            }
+    public synchronized void request(PartitionLog log, Loop loop, Runnable onSynced) {
+        // From then on, closing a log makes it durable.
+        SyncTask task = closed ? null : log.beginSync();
+        if (task == null) {
+            return;
+        }
+        var sync = new Sync(log, loop, task, onSynced);
+        if (!plan.isForJournal(task)) {
+            syncFiles(sync);
+            return;
+        }
+        waiting.add(sync);
+        if (aboutToWake.add(loop)) {
+            // The other logs of this loop iteration go into the same frame.
+            loop.whenIdle(() -> wake(loop));
         }
     }
 
-    private void run() {
-        List<Job> waiting = new ArrayList<>();
-        boolean isOver = false;
-        while (!isOver) {
-            try {
-                waiting.add(jobs.take());
-            } catch (InterruptedException e) {
-                // This thread is never interrupted: that would close the file that is being synced.
+    private void wake(Loop loop) {
+        synchronized (this) {
+            aboutToWake.remove(loop);
+            if (waiting.isEmpty()) {
                 return;
             }
-            LockSupport.parkNanos(pace.waitNs(clock.nanoTime()));
-            jobs.drainTo(waiting);
-            isOver = waiting.removeIf(Stop.class::isInstance);
-            if (!waiting.isEmpty()) {
-                List<Sync> syncs = waiting.stream().map(Sync.class::cast).toList();
-                plan.steps(syncs, Sync::task).forEach(this::take);
+        }
+        LockSupport.unpark(thread);
+    }
+
+    private synchronized List<Sync> takeWaiting() {
+        if (waiting.isEmpty()) {
+            return List.of();
+        }
+        List<Sync> taken = waiting;
+        waiting = new ArrayList<>();
+        return taken;
+    }
+
+    /** This thread is never interrupted: that would close the file that is being written. */
+    private void run() {
+        while (true) {
+            boolean isLast = closed;
+            List<Sync> syncs = takeWaiting();
+            plan.frames(syncs, Sync::task).forEach(this::commit);
+            if (isLast) {
+                return;
             }
-            waiting.clear();
+            if (syncs.isEmpty()) {
+                LockSupport.park(this);
+            }
         }
     }
 
-    /** Makes the logs durable, and then tells each loop what became of its own. */
-    private void take(CommitPlan.Step<Sync> step) {
-        List<Sync> syncs = step.syncs();
-        List<Runnable> outcomes = step.isShared() ? shared(syncs) : alone(syncs);
-        Map<Loop, List<Runnable>> told = new LinkedHashMap<>();
-        for (int i = 0; i < outcomes.size(); i++) {
-            told.computeIfAbsent(syncs.get(i).loop, loop -> new ArrayList<>()).add(outcomes.get(i));
-        }
-        told.forEach((loop, those) -> loop.execute(() -> those.forEach(Runnable::run)));
-    }
-
-    private List<Runnable> alone(List<Sync> syncs) {
-        return syncs.stream().map(this::outcome).toList();
-    }
-
-    /** What the loops have to do after one sync for all of them. */
-    private List<Runnable> shared(List<Sync> syncs) {
+    private void commit(List<Sync> syncs) {
         try {
+            var tasks = new ArrayList<SyncTask>(syncs.size());
+            syncs.forEach(sync -> tasks.add(sync.task));
             long beganNs = clock.nanoTime();
-            long bytes = journal.commit(syncs.stream().map(Sync::task).toList());
-            if (bytes == 0) {
-                return alone(syncs);
+            if (journal.commit(tasks) == 0) {
+                syncs.forEach(this::syncFiles);
+                return;
             }
-            pace.began(beganNs, bytes);
             observer.onSynced(clock.nanoTime() - beganNs);
+            onLoops(syncs, this::complete);
             settler.afterCommit();
-            return syncs.stream().<Runnable>map(sync -> () -> complete(sync)).toList();
         } catch (IOException e) {
-            return syncs.stream()
-                    .<Runnable>map(sync -> () -> sync.log.failSync(sync.task, e))
-                    .toList();
+            onLoops(syncs, sync -> sync.log.failSync(sync.task, e));
         } catch (RuntimeException | Error bug) {
-            return List.of(thrown(bug));
+            syncs.getFirst().loop.execute(thrown(bug));
         }
+    }
+
+    /** One task for each loop: waking it for each log would cost as much CPU time as the sync. */
+    private static void onLoops(List<Sync> syncs, Consumer<Sync> action) {
+        Map<Loop, List<Sync>> byLoop = new LinkedHashMap<>(2);
+        for (Sync sync : syncs) {
+            byLoop.computeIfAbsent(sync.loop, _ -> new ArrayList<>()).add(sync);
+        }
+        byLoop.forEach((loop, those) -> loop.execute(() -> those.forEach(action)));
+    }
+
+    private void syncFiles(Sync sync) {
+        fileSyncs.execute(() -> sync.loop.execute(outcome(sync)));
     }
 
     /** Syncs one log; what its loop has to do then. */
@@ -170,15 +197,18 @@ public final class GroupCommit implements LogSyncs {
         job.loop.schedule(FULL_DISK_RETRY_MS, () -> request(job.log, job.loop, job.onSynced));
     }
 
-    /** Ends the thread once it has done every sync that was begun: its log waits for it. */
+    /** Ends the threads once they have done every sync that was begun: its log waits for it. */
     @Override
     public void close() {
         synchronized (this) {
             closed = true;
-            jobs.add(new Stop());
         }
+        LockSupport.unpark(thread);
         try {
             thread.join();
+            // Not close(), which interrupts the syncs if this thread is interrupted.
+            fileSyncs.shutdown();
+            var unused = fileSyncs.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

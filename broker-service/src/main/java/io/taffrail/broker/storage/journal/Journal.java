@@ -96,10 +96,12 @@ public final class Journal {
         }
         try {
             JournalFrame next = begin(frameBytes);
+            var logs = new ArrayList<String>(tails.size());
             for (LogTail tail : tails) {
                 next.add(tail);
+                logs.add(tail.log());
             }
-            write(next, tails.stream().map(LogTail::log).toList());
+            write(next, logs);
         } catch (DiskFullException e) {
             return 0;
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.taffrail.broker.storage.journal;
 
+import io.taffrail.kernel.disk.AppendFile;
 import io.taffrail.kernel.fault.Invariant;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,7 +17,7 @@ import java.util.zip.CRC32C;
  */
 final class JournalFrame {
 
-    static final int ALIGNMENT = 4096;
+    static final int ALIGNMENT = AppendFile.BLOCK_BYTES;
 
     static final int HEADER_BYTES = 48;
 
@@ -30,6 +31,7 @@ final class JournalFrame {
     private static final byte PADDING = 0;
     private static final byte TAIL = 1;
     private static final byte FORGET = 2;
+    private static final byte[] PADDING_BYTES = new byte[ALIGNMENT];
 
     /** What an entry takes besides its name and its bytes. */
     private static final int ENTRY_BYTES = 1 + 2 + 8 + 8 + 4;
@@ -60,7 +62,10 @@ final class JournalFrame {
      * @param capacityBytes of the longest frame, a multiple of {@link #ALIGNMENT}
      */
     JournalFrame(int capacityBytes) {
-        buffer = ByteBuffer.allocateDirect(capacityBytes);
+        buffer =
+                ByteBuffer.allocateDirect(capacityBytes + ALIGNMENT)
+                        .alignedSlice(ALIGNMENT)
+                        .slice(0, capacityBytes);
     }
 
     /** How many bytes the tail takes in a frame. */
@@ -81,10 +86,14 @@ final class JournalFrame {
         buffer.putLong(sequence).putLong(oldest);
     }
 
-    /** Copies the tail's bytes from its segment. */
     void add(LogTail tail) throws IOException {
         putName(TAIL, tail.log());
         buffer.putLong(tail.segment().baseOffset()).putLong(tail.position()).putInt(tail.bytes());
+        byte[] copy = tail.copy();
+        if (copy != null) {
+            buffer.put(copy);
+            return;
+        }
         int end = buffer.position() + tail.bytes();
         buffer.limit(end);
         int read = tail.segment().file().read(buffer, tail.position());
@@ -116,9 +125,7 @@ final class JournalFrame {
      */
     ByteBuffer finished() {
         int sizeBytes = sizeWith(buffer.position() - HEADER_BYTES);
-        while (buffer.position() < sizeBytes) {
-            buffer.put(PADDING);
-        }
+        buffer.put(PADDING_BYTES, 0, sizeBytes - buffer.position());
         buffer.putInt(SIZE_AT, sizeBytes);
         return buffer.putInt(CRC_AT, checksum(buffer.flip()));
     }

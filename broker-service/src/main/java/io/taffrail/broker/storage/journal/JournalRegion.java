@@ -19,9 +19,13 @@ import java.util.Set;
  */
 final class JournalRegion {
 
+    private static final int GROWTH_BYTES_MAX = 1 << 20;
+    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(64 << 10);
+
     private final AppendFile file;
     private final int capacityBytes;
 
+    private int preparedBytes;
     private int endPosition;
     private long firstSequence;
 
@@ -68,16 +72,11 @@ final class JournalRegion {
     void write(ByteBuffer frame, Collection<String> logs) throws IOException {
         // Before it is known whether it succeeds: a failed write may be found later.
         mentioned.addAll(logs);
-        long sizeBytes = file.size();
         int length = frame.remaining();
-        int over = (int) Math.clamp(sizeBytes - endPosition, 0, length);
-        if (over > 0) {
-            file.overwrite(frame.slice(frame.position(), over), endPosition);
+        if (endPosition + length > preparedBytes) {
+            prepare(endPosition + length);
         }
-        if (over < length) {
-            grow(frame.slice(frame.position() + over, length - over), sizeBytes);
-        }
-        file.sync();
+        file.overwriteDurably(frame, endPosition);
         if (endPosition == 0) {
             // Only now nothing counts any more that was in the file before.
             mentioned.retainAll(Set.copyOf(logs));
@@ -85,13 +84,32 @@ final class JournalRegion {
         endPosition += length;
     }
 
-    private void grow(ByteBuffer bytes, long sizeBytes) throws IOException {
+    /**
+     * Frames go into blocks that were written before, so that the file system has nothing to
+     * commit.
+     */
+    private void prepare(int neededBytes) throws IOException {
         try {
-            file.append(bytes);
+            // A journal that is hardly used stays small.
+            int step = Math.min(preparedBytes, GROWTH_BYTES_MAX);
+            growTo(Math.clamp(preparedBytes + step, neededBytes, capacityBytes));
         } catch (DiskFullException e) {
-            file.truncate(sizeBytes);
+            growTo(neededBytes);
+        }
+    }
+
+    private void growTo(int sizeBytes) throws IOException {
+        long before = file.size();
+        try {
+            for (long at = before; at < sizeBytes; at += ZEROS.capacity()) {
+                file.append(ZEROS.slice(0, (int) Math.min(ZEROS.capacity(), sizeBytes - at)));
+            }
+        } catch (DiskFullException e) {
+            file.truncate(before);
             throw e;
         }
+        file.sync();
+        preparedBytes = sizeBytes;
     }
 
     void holds(LogTail tail) {

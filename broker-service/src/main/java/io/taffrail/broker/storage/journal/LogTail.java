@@ -1,6 +1,7 @@
 package io.taffrail.broker.storage.journal;
 
 import io.taffrail.broker.storage.segment.Segment;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The end of a log that has to become durable, when that is all that has to: no file is new, none
@@ -9,5 +10,8 @@ import io.taffrail.broker.storage.segment.Segment;
  * @param log the name of the log's directory
  * @param position where in the segment the tail begins, in bytes
  * @param bytes its length; whole batches
+ * @param copy those bytes, or null if they have to be read from the segment
  */
-public record LogTail(String log, Segment segment, long position, int bytes) {}
+@SuppressWarnings("ArrayRecordComponent")
+public record LogTail(
+        String log, Segment segment, long position, int bytes, byte @Nullable [] copy) {}

@@ -44,11 +44,6 @@ public final class SyncTask {
         this.tail = tail;
     }
 
-    /** The name of the log's directory. */
-    String log() {
-        return directory.getFileName().toString();
-    }
-
     /** What alone has to become durable, or null when it is more, or unknown. */
     @Nullable LogTail tail() {
         return tail;

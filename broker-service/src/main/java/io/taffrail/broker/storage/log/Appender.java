@@ -232,6 +232,7 @@ final class Appender {
         }
         Segment active = state.active();
         try {
+            state.tailCopy.add(active, buffers, pending.size(), pendingBytes);
             active.write(buffers, pending.size());
             for (PendingBatch batch : pending) {
                 count(active, batch, results);
@@ -240,6 +241,7 @@ final class Appender {
             isFull = false;
             return true;
         } catch (DiskFullException e) {
+            state.tailCopy.clear();
             active.undoWrite(state.endOffset);
             state.producers.rollBack();
             nextOffset = state.endOffset;

@@ -29,6 +29,7 @@ final class LogState {
     final Path directory;
     final ArrayList<Segment> segments = new ArrayList<>();
     final ProducerStates producers;
+    final TailCopy tailCopy = new TailCopy();
 
     LogConfig config;
     LeaderEpochs epochs;
@@ -157,7 +158,7 @@ final class LogState {
     }
 
     List<AppendFile> filesToSync() throws IOException {
-        var files = new ArrayList<AppendFile>();
+        var files = new ArrayList<AppendFile>(1);
         for (Segment sealed : unsyncedSealed) {
             files.addAll(sealed.filesToSync());
         }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class LogSync {
 
     private final LogState state;
+    private final String name;
     private @Nullable SyncTask running;
 
     /** The segments whose files that task uses. */
@@ -35,6 +36,7 @@ final class LogSync {
 
     LogSync(LogState state) {
         this.state = state;
+        this.name = state.directory.getFileName().toString();
     }
 
     /**
@@ -89,11 +91,12 @@ final class LogSync {
                 new SyncTask(
                         state.disk,
                         state.directory,
-                        List.copyOf(state.filesToSync()),
+                        state.filesToSync(),
                         state.isDirectoryDirty,
                         isCheckpointCurrent() ? null : checkpoint(),
                         state.endOffset,
                         tail());
+        state.tailCopy.clear();
         comingEpochs = state.epochs;
         comingStartOffset = state.logStartOffset;
         comingSegment = state.active();
@@ -118,10 +121,11 @@ final class LogSync {
                         && isCheckpointCurrent();
         return isTailAll
                 ? new LogTail(
-                        state.directory.getFileName().toString(),
+                        name,
                         active,
                         durableBytes,
-                        Math.toIntExact(active.sizeBytes() - durableBytes))
+                        Math.toIntExact(active.sizeBytes() - durableBytes),
+                        state.tailCopy.from(active, durableBytes))
                 : null;
     }
 
@@ -166,6 +170,7 @@ final class LogSync {
 
     /** The log is about to be cut: nothing of it may get into the journal any more before that. */
     void beforeCut() {
+        state.tailCopy.clear();
         durableSegment = null;
         if (running != null) {
             running.dropTail();

@@ -11,83 +11,50 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class CommitPlanTest {
-
     private static final int ROOM_BYTES = 100_000;
+    private static final Path LOG = Path.of("/data", "a");
 
     private final CommitPlan plan = new CommitPlan(ROOM_BYTES);
 
-    private static SyncTask tail(String log, int bytes) {
-        Path directory = Path.of("/data", log);
-        var segment = new Segment(Disk.real(), directory, 0, 0, false, false);
-        return task(log, new LogTail(log, segment, 0, bytes));
+    private static SyncTask tail(int bytes) {
+        return task(
+                new LogTail(
+                        "a", new Segment(Disk.real(), LOG, 0, 0, false, false), 0, bytes, null));
     }
 
-    private static SyncTask task(String log, LogTail tail) {
-        return new SyncTask(Disk.real(), Path.of("/data", log), List.of(), false, null, 1, tail);
-    }
-
-    private List<String> steps(SyncTask... waiting) {
-        return plan.steps(List.of(waiting), Function.identity()).stream()
-                .map(step ->
-                        (step.isShared() ? "together " : "alone ")
-                                + String.join(
-                                        ",", step.syncs().stream().map(SyncTask::log).toList()))
-                .toList();
+    private static SyncTask task(LogTail tail) {
+        return new SyncTask(Disk.real(), LOG, List.of(), false, null, 1, tail);
     }
 
     @Test
-    void logsThatWaitAtTheSameTimeShareASync() {
-        assertThat(steps(tail("a", 100), tail("b", 100), tail("c", 100)))
-                .containsExactly("together a,b,c");
-    }
-
-    @Test
-    void theOnlyLogThatIsSyncedHasItsOwnSyncs() {
-        assertThat(steps(tail("a", 100))).containsExactly("together a");
-        assertThat(steps(tail("a", 100))).containsExactly("alone a");
-        assertThat(steps(tail("a", 100))).containsExactly("alone a");
-    }
-
-    @Test
-    void logsThatTakeTurnsShareTheJournal() {
-        steps(tail("a", 100));
-        assertThat(steps(tail("b", 100))).containsExactly("together b");
-        assertThat(steps(tail("a", 100))).containsExactly("together a");
+    void aShortTailGoesIntoTheJournal() {
+        assertThat(plan.isForJournal(tail(100))).isTrue();
     }
 
     @Test
     void aLogWithMoreThanATailIsSyncedByItself() {
-        assertThat(steps(tail("a", 100), task("b", null), tail("c", 100)))
-                .containsExactly("together a,c", "alone b");
+        assertThat(plan.isForJournal(task(null))).isFalse();
     }
 
     @Test
-    void whatIsMuchIsWrittenOnce() {
-        assertThat(steps(tail("a", ROOM_BYTES / 3), tail("b", 100), tail("c", 100)))
-                .containsExactly("together b,c", "alone a");
+    void aLongTailIsWrittenOnce() {
+        assertThat(plan.isForJournal(tail(ROOM_BYTES / 3))).isFalse();
+    }
+
+    @Test
+    void logsThatWaitAtTheSameTimeShareAFrame() {
+        List<SyncTask> waiting = List.of(tail(100), tail(100), tail(100));
+
+        assertThat(plan.frames(waiting, Function.identity())).containsExactly(waiting);
     }
 
     @Test
     void moreThanAFrameTakesIsSeveralFrames() {
-        SyncTask[] waiting =
-                IntStream.range(0, 10)
-                        .mapToObj(i -> tail("log-" + i, ROOM_BYTES / 5))
-                        .toArray(SyncTask[]::new);
-        assertThat(steps(waiting))
-                .containsExactly(
-                        "together log-0,log-1,log-2,log-3",
-                        "together log-4,log-5,log-6,log-7",
-                        "together log-8,log-9");
-    }
+        List<SyncTask> waiting =
+                IntStream.range(0, 10).mapToObj(_ -> tail(ROOM_BYTES / 5)).toList();
 
-    @Test
-    void nobodyWaitsForMoreThanEightSyncsOfOthers() {
-        SyncTask[] waiting =
-                IntStream.range(0, 20)
-                        .mapToObj(i -> task("log-" + i, null))
-                        .toArray(SyncTask[]::new);
-        assertThat(plan.steps(List.of(waiting), Function.identity()))
-                .extracting(step -> step.syncs().size())
-                .containsExactly(8, 8, 4);
+        assertThat(plan.frames(waiting, Function.identity()))
+                .containsExactly(
+                        waiting.subList(0, 4), waiting.subList(4, 8), waiting.subList(8, 10));
     }
 }

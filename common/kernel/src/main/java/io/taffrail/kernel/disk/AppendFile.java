@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface AppendFile extends Closeable {
 
+    /** The unit of {@link #overwriteDurably}. */
+    int BLOCK_BYTES = 4096;
+
     Path path();
 
     /**
@@ -45,6 +48,16 @@ public interface AppendFile extends Closeable {
      *     it has
      */
     void overwrite(ByteBuffer bytes, long position) throws IOException;
+
+    /**
+     * Overwrites whole blocks and makes them survive a power loss, in one system call where the
+     * disk can. The buffer should be direct and aligned to a block. Earlier writes must have been
+     * synced.
+     */
+    default void overwriteDurably(ByteBuffer blocks, long position) throws IOException {
+        overwrite(blocks, position);
+        sync();
+    }
 
     void truncate(long sizeBytes) throws IOException;
 

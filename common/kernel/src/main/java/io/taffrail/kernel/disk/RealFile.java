@@ -18,6 +18,10 @@ final class RealFile implements AppendFile {
     private final Path path;
     private final FileChannel channel;
 
+    // Opened at the first durable write.
+    private @Nullable FileChannel direct;
+    private boolean isDirectTried;
+
     RealFile(Path path) throws IOException {
         this.path = path;
         try {
@@ -84,10 +88,27 @@ final class RealFile implements AppendFile {
 
     @Override
     public void overwrite(ByteBuffer bytes, long position) throws IOException {
+        write(channel, bytes, position);
+    }
+
+    @Override
+    public void overwriteDurably(ByteBuffer blocks, long position) throws IOException {
+        if (!isDirectTried) {
+            isDirectTried = true;
+            direct = DirectWrites.open(path);
+        }
+        if (direct == null) {
+            AppendFile.super.overwriteDurably(blocks, position);
+        } else {
+            write(direct, blocks, position);
+        }
+    }
+
+    private void write(FileChannel to, ByteBuffer bytes, long position) throws IOException {
         long at = position;
         try {
             while (bytes.hasRemaining()) {
-                at += channel.write(bytes, at);
+                at += to.write(bytes, at);
             }
         } catch (IOException e) {
             throw translated(e, path);
@@ -123,6 +144,10 @@ final class RealFile implements AppendFile {
 
     @Override
     public void close() throws IOException {
-        channel.close();
+        try (channel) {
+            if (direct != null) {
+                direct.close();
+            }
+        }
     }
 }

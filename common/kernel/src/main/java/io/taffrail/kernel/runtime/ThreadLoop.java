@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class ThreadLoop implements Loop {
 
-    private final Thread thread;
+    private final WakeUps.LoopThread thread;
     private final Clock clock;
     private final int mailboxLimit;
     private final UncaughtFailure onFailure;
@@ -42,7 +42,7 @@ public final class ThreadLoop implements Loop {
         this.clock = clock;
         this.mailboxLimit = mailboxLimit;
         this.onFailure = onFailure;
-        this.thread = new Thread(this::run, name);
+        this.thread = new WakeUps.LoopThread(this::run, name);
         this.thread.setDaemon(true);
         this.thread.start();
         OwnProcess.needs(thread, () -> closed);
@@ -181,6 +181,7 @@ public final class ThreadLoop implements Loop {
             OwnProcess.endIfOutOfMemory(failure);
             onFailure.onFailure(failure);
         }
+        thread.wakeAll();
     }
 
     private static final class ScheduledTask implements Timer, Comparable<ScheduledTask> {

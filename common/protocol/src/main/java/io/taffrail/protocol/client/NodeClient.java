@@ -272,7 +272,11 @@ public final class NodeClient implements AutoCloseable {
 
     private void begin(Channel channel, NodeConnection connection) {
         channel.pipeline()
-                .addLast(new FrameReader(RESPONSE_BYTES_MIN, config.responseBytesMax()))
+                .addLast(
+                        new FrameReader(
+                                RESPONSE_BYTES_MIN,
+                                config.responseBytesMax(),
+                                FrameReader.Gate.ON_HEAP))
                 .addLast(connection);
     }
 

@@ -1,6 +1,7 @@
 package io.taffrail.protocol.client;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -280,11 +281,10 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf frame = (ByteBuf) message;
-        // The answer outlives the frame, and its record bytes are slices of this copy.
-        ByteBuffer bytes = ByteBuffer.allocate(frame.readableBytes());
-        frame.readBytes(bytes);
+        // The response outlives the frame, and its record bytes are slices of this array.
+        ByteBuffer bytes =
+                ByteBuffer.wrap(ByteBufUtil.getBytes(frame, 0, frame.readableBytes(), false));
         frame.release();
-        bytes.flip();
         Waiting waiting = inFlight.poll();
         if (waiting == null) {
             fail("responded to a request that was never sent", null);

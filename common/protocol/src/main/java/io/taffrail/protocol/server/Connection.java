@@ -19,6 +19,7 @@ import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.security.ListenerSecurity;
 import io.taffrail.protocol.wire.FrameReader;
 import io.taffrail.protocol.wire.MalformedFrame;
+import io.taffrail.protocol.wire.Transport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
@@ -253,7 +254,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         try {
-            executor().execute(task);
+            Transport.execute(executor(), task);
         } catch (RejectedExecutionException closed) {
             LOG.debug("the listener of {} has closed", peer(), closed);
         }

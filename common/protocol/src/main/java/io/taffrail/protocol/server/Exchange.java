@@ -42,8 +42,8 @@ public final class Exchange {
     private final Shared shared;
     private volatile @Nullable Consumer<ApiMessage> observer;
 
-    // Owned by the connection's event loop.
-    private boolean done;
+    // Set by the thread that responds, so that all responses that are ready leave in one write.
+    private volatile boolean done;
     private @Nullable ApiMessage response;
 
     /** One for an exchange and all that it is translated to. */
@@ -326,17 +326,14 @@ public final class Exchange {
         if (seeing != null && answer != null) {
             seeing.accept(answer);
         }
-        connection.onLoop(() -> complete(answer));
-    }
-
-    private void complete(@Nullable ApiMessage answer) {
-        if (taker != null) {
-            handOver(answer, taker);
+        Consumer<@Nullable ApiMessage> translator = taker;
+        if (translator != null) {
+            connection.onLoop(() -> handOver(answer, translator));
             return;
         }
         response = answer;
         done = true;
-        connection.onAnswered();
+        connection.onLoop(connection::onAnswered);
     }
 
     private void handOver(@Nullable ApiMessage answer, Consumer<@Nullable ApiMessage> to) {

@@ -1,6 +1,7 @@
 package io.taffrail.protocol.wire;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -16,18 +17,46 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
 
     private static final int LENGTH_BYTES = 4;
     private static final int KEY_BYTES = 2;
-    private static final int FIRST_CHUNK_BYTES = 16 * 1024;
+
+    /** Holds a request with one batch of the producer's default size. */
+    private static final int FIRST_CHUNK_BYTES = 17 * 1024;
+
+    private static final int TRUSTED_BYTES_MAX = 11 << 20;
 
     /** Decides when the next frame is read. Called on the event loop. */
     public interface Gate {
 
         Gate OPEN = (_, _) -> true;
 
+        /** For responses, which outlive their frame: they are read straight into an array. */
+        Gate ON_HEAP =
+                new Gate() {
+                    @Override
+                    public boolean admits(int frameBytes, short apiKey) {
+                        return true;
+                    }
+
+                    @Override
+                    public ByteBuf allocate(
+                            ByteBufAllocator allocator, int frameBytes, int arrivedBytes) {
+                        // A larger size may come from a peer that speaks another protocol.
+                        return frameBytes > TRUSTED_BYTES_MAX
+                                ? Gate.super.allocate(allocator, frameBytes, arrivedBytes)
+                                : Unpooled.wrappedBuffer(new byte[frameBytes]).clear();
+                    }
+                };
+
         /**
          * @param apiKey the first two bytes of the frame
          * @return false to stop before this frame, until {@link #resume}
          */
         boolean admits(int frameBytes, short apiKey);
+
+        /** A buffer for an admitted frame, which can grow to the frame's size. */
+        default ByteBuf allocate(ByteBufAllocator allocator, int frameBytes, int arrivedBytes) {
+            int firstBytes = Math.max(FIRST_CHUNK_BYTES, arrivedBytes);
+            return allocator.directBuffer(Math.min(frameBytes, firstBytes), frameBytes);
+        }
 
         /**
          * The reader has used all input that it could.
@@ -125,8 +154,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
             if (!gate.admits(length, (short) key)) {
                 return false;
             }
-            int firstBytes = Math.max(FIRST_CHUNK_BYTES, KEY_BYTES + in.readableBytes());
-            current = present.alloc().directBuffer(Math.min(length, firstBytes), length);
+            current = gate.allocate(present.alloc(), length, KEY_BYTES + in.readableBytes());
             frame = current;
             for (int left = Math.min(KEY_BYTES, length); left > 0; left--) {
                 current.writeByte(key >> (Byte.SIZE * (left - 1)));

@@ -12,9 +12,12 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.AbstractEventExecutor;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import io.taffrail.kernel.runtime.OwnProcess;
+import io.taffrail.kernel.runtime.WakeUps;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -40,6 +43,15 @@ public final class Transport {
         // A loop that a failure has ended takes no more work, and its thread may wait for ever.
         group.forEach(loop -> OwnProcess.needs(name, loop::isShuttingDown, isToldToEnd::get));
         return group;
+    }
+
+    /** Queues the task. A loop that queues many wakes the network thread once for all of them. */
+    public static void execute(EventExecutor executor, Runnable task) {
+        if (executor instanceof AbstractEventExecutor loop && WakeUps.afterTask(loop)) {
+            loop.lazyExecute(task);
+        } else {
+            executor.execute(task);
+        }
     }
 
     public static Class<? extends ServerChannel> serverChannel() {

@@ -1,0 +1,43 @@
+package io.taffrail.kernel.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Random;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DurableOverwriteTest {
+    private static final int BLOCK = AppendFile.BLOCK_BYTES;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void readersSeeTheNewBlocksAlthoughTheOldOnesWereCached(boolean isAligned, @TempDir Path folder)
+            throws IOException {
+        var expected = new byte[4 * BLOCK];
+        new Random(1).nextBytes(expected);
+        ByteBuffer blocks =
+                isAligned
+                        ? ByteBuffer.allocateDirect(3 * BLOCK)
+                                .alignedSlice(BLOCK)
+                                .slice(0, 2 * BLOCK)
+                        : ByteBuffer.allocate(2 * BLOCK);
+        Path path = folder.resolve("file");
+        try (AppendFile file = Disk.real().open(path)) {
+            file.append(ByteBuffer.wrap(expected));
+            file.sync();
+
+            file.overwriteDurably(blocks.putInt(0, 7), BLOCK);
+
+            blocks.get(0, expected, BLOCK, 2 * BLOCK);
+            var read = ByteBuffer.allocate(expected.length);
+            file.read(read, 0);
+            assertThat(read.array()).isEqualTo(expected);
+        }
+        assertThat(Files.readAllBytes(path)).isEqualTo(expected);
+    }
+}
