@@ -84,10 +84,11 @@ make_start_cache() ( # file, a prefix for the command such as `nice` …
   "$@" "$JAVA_HOME/bin/java" -XX:+UseSerialGC $node_options -Xrs "-XX:AOTCacheOutput=$file" '-Xlog:aot*=error' -cp "$(class_path node)" io.taffrail.standalone.WarmUp
 )
 
-# Whether the command line is that of a node. `taffrail broker` starts one; `taffrail broker list` and `drain` are commands.
+# Whether the command line is that of a node. `taffrail broker` starts one; `taffrail broker list` is a command.
 is_node() {
   case "${1:-} ${2:-}" in
-    'broker list' | 'broker drain' | 'broker --help' | 'broker -h' | 'broker help') return 1 ;;
+    'controller list' | 'controller add' | 'controller remove' | 'controller replace') return 1 ;;
+    'broker list' | 'broker drain' | 'broker decommission' | 'broker --help' | 'broker -h' | 'broker help') return 1 ;;
   esac
   case ${1:-} in
     up | controller | gateway | broker) return 0 ;;
@@ -104,6 +105,7 @@ starts_nodes() {
   esac
 }
 
+# shellcheck disable=SC2016
 service_usage() { # service
   cat <<TEXT
 usage: taffrail $1 [--config FILE] [--NAME=VALUE]…
@@ -115,6 +117,7 @@ Runs a $1 in the foreground until it is stopped.
 
 See docs/reference/settings.md for all settings. \`taffrail up\` runs all services in one process and needs no configuration.
 TEXT
+  if [ "$1" = controller ]; then echo 'To change the quorum, use `taffrail controller list`, `add`, `replace` or `remove`.'; fi
 }
 
 launch_service() { # controller, broker or gateway, arguments …

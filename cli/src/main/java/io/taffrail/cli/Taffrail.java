@@ -11,6 +11,7 @@ import io.taffrail.cli.command.StandardOutput;
 import io.taffrail.cli.connector.ConnectorCommand;
 import io.taffrail.cli.doctor.DoctorCommand;
 import io.taffrail.cli.gateway.BrokerCommand;
+import io.taffrail.cli.gateway.ControllerCommand;
 import io.taffrail.cli.gateway.StrayCommand;
 import io.taffrail.cli.gateway.TransactionCommand;
 import io.taffrail.cli.registry.SchemaCommand;
@@ -50,6 +51,7 @@ import picocli.CommandLine.Option;
             GroupCommand.class,
             ClusterCommand.class,
             BrokerCommand.class,
+            ControllerCommand.class,
             StrayCommand.class,
             TransactionCommand.class,
             SchemaCommand.class,

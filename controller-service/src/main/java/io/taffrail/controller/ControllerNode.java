@@ -2,6 +2,7 @@ package io.taffrail.controller;
 
 import io.taffrail.controller.api.ControllerHandlers;
 import io.taffrail.controller.balance.BalanceWatch;
+import io.taffrail.controller.balance.RebalanceWatch;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Refused;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
@@ -74,6 +75,7 @@ public final class ControllerNode implements AutoCloseable {
         log.listen(new Following());
         log.listen(watch);
         log.listen(new BalanceWatch(log, loop, config.brokerDefaults()));
+        log.listen(new RebalanceWatch(log, loop));
         log.listen(new Founding());
         log.listen(new FileSettings(log, loop, config));
         log.listen(new StateTopicWatch(log, loop));

@@ -76,6 +76,7 @@ class ArchitectureTest {
                         "io.taffrail.controller.decide..",
                         "io.taffrail.controller.command..",
                         "io.taffrail.kernel.access..",
+                        "io.taffrail.kernel.balance..",
                         "io.taffrail.kernel.metadata..",
                         "io.taffrail.kernel.config..",
                         "io.taffrail.kernel.machine..",

@@ -2,8 +2,8 @@ package io.taffrail.standalone;
 
 import io.taffrail.broker.BrokerNode;
 import io.taffrail.broker.app.BrokerLifecycle;
+import io.taffrail.controller.app.JoinedControllers;
 import io.taffrail.gateway.app.GatewayLifecycle;
-import io.taffrail.service.settings.Service;
 import io.taffrail.service.settings.StartSettings;
 import io.taffrail.service.start.ServiceStart;
 import java.time.Duration;
@@ -46,12 +46,13 @@ public final class Standalone implements AutoCloseable {
 
     /** The same for a command of which there can be several in this process. */
     static Standalone start(UpCommand command) throws Exception {
-        StartSettings settings =
-                StartSettings.read(Service.ALL, command.settings(), Map.of(), command.file());
+        var membership = new Membership(command, Map.of());
+        StartSettings settings = membership.settings();
         String[] arguments = settings.asArguments().toArray(String[]::new);
         SpringApplication application = application(command);
         ServiceStart.give(application, settings);
         Standalone node = start(application, arguments);
+        membership.follow(node.context.getBean(JoinedControllers.class));
         settings.warnings().forEach(LOG::warn);
         return node;
     }
@@ -116,18 +117,16 @@ public final class Standalone implements AutoCloseable {
     }
 
     private static Standalone startOrEnd(UpCommand command) {
+        var membership = new Membership(command, System.getenv());
         ConfigurableApplicationContext running =
-                ServiceStart.run(
-                        application(command),
-                        () ->
-                                StartSettings.read(
-                                        Service.ALL,
-                                        command.settings(),
-                                        System.getenv(),
-                                        command.file()),
-                        List.of());
+                ServiceStart.run(application(command), membership::settings, List.of());
         try {
-            return whenReady(new Standalone(running));
+            var node = new Standalone(running);
+            membership.follow(running.getBean(JoinedControllers.class));
+            if (membership.hasPeers()) {
+                node.broker.ready().get();
+            }
+            return whenReady(node);
         } catch (Exception e) {
             throw ServiceStart.end(e);
         }

@@ -52,6 +52,26 @@ final class UpChecks {
         DataFolder.requireRoom(places.controllerData(), otherFolder);
     }
 
+    /** Checks the two ports of a controller that other nodes connect to. */
+    static void requireControllerPorts(UpPlaces places, int port) {
+        for (int each : List.of(port, port + 1)) {
+            if (each == places.kafkaPort()
+                    || each == places.httpPort()
+                    || !isFree(new Port(places.kafkaHost(), each, UpCommand.CONTROLLER_PORT))) {
+                throw new IllegalArgumentException(
+                        "port %d is in use: the controller needs ports %d and %d, so choose others with %s"
+                                .formatted(each, port, port + 1, UpCommand.CONTROLLER_PORT));
+            }
+        }
+        try (var socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(places.advertisedHost(), 0));
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "--advertise %s is not an address of this machine: in a cluster, the controller listens on it"
+                            .formatted(places.advertisedHost()));
+        }
+    }
+
     private static void requireFree(List<Port> ports) {
         if (ports.getFirst().number() == ports.getLast().number()
                 && ports.getFirst().number() > 0) {

@@ -5,6 +5,7 @@ import io.taffrail.service.settings.ConfigOption;
 import io.taffrail.service.settings.Given;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +16,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param settings what its options set, under the names that they have in a file
  * @param file further settings; null for none
+ * @param membership the values of the options for a cluster of several nodes
  */
-record UpCommand(List<Given> settings, @Nullable Path file) {
+record UpCommand(List<Given> settings, @Nullable Path file, Map<String, String> membership) {
+
+    static final String CLUSTER = "--cluster";
+    static final String JOIN = "--join";
+    static final String INVITATION = "--invitation";
+    static final String CONTROLLER_PORT = "--controller-port";
+
+    UpCommand(List<Given> settings, @Nullable Path file) {
+        this(settings, file, Map.of());
+    }
 
     /** The options, and the settings that each stands for. */
     private static final Map<String, List<String>> SETTINGS =
@@ -31,19 +42,25 @@ record UpCommand(List<Given> settings, @Nullable Path file) {
 
     static final String USAGE =
             """
-            usage: taffrail up [--config FILE] [--data DIR] [--http-port N] [--kafka-port N] [--host ADDRESS] [--advertise HOST[:PORT]] [--set NAME=VALUE]…
+                       usage: taffrail up [--config FILE] [--data DIR] [--http-port N] [--kafka-port N] [--host ADDRESS] [--advertise HOST[:PORT]] [--set NAME=VALUE]…
+            [--cluster | --join ADDRESS [--invitation TEXT]] [--controller-port N]
 
-              --config FILE      read settings from a file in Kafka's server.properties format
-              --data DIR         the data directory (default: ./data)
-              --http-port N      the port for REST, WebSocket, the dashboard and metrics (default: 8080)
-              --kafka-port N     the port for Kafka clients (default: 9092)
-              --host ADDRESS     the address to listen on (default: 127.0.0.1, local connections only)
-              --advertise HOST[:PORT]
-                                 the address advertised to clients (default: the listening address)
-              --set NAME=VALUE   set one setting, such as num.partitions=6
-              --help             show this help
+                         --config FILE      read settings from a file in Kafka's server.properties format
+                         --data DIR         the data directory (default: ./data)
+                         --http-port N      the port for REST, WebSocket, the dashboard and metrics (default: 8080)
+                         --kafka-port N     the port for Kafka clients (default: 9092)
+                         --host ADDRESS     the address to listen on (default: 127.0.0.1, local connections only)
+                         --advertise HOST[:PORT]
+                                            the address advertised to clients (default: the listening address)
+                         --set NAME=VALUE   set one setting, such as num.partitions=6
+                         --cluster          accept other nodes that join this one
+                         --join ADDRESS     join the cluster of the node at this HTTP address, as HOST[:PORT] or a URL
+                         --invitation TEXT  from `taffrail cluster invite`, to join a secured cluster (or TAFFRAIL_INVITATION)
+                         --controller-port N
+                                            the first of two consecutive ports for other nodes (default: 9093)
+                         --help             show this help
 
-            docs/reference/settings.md lists all settings.
+                       docs/reference/settings.md lists all settings.
             """;
 
     /**
@@ -52,15 +69,21 @@ record UpCommand(List<Given> settings, @Nullable Path file) {
     static UpCommand parse(String... arguments) {
         var settings = new ArrayList<Given>();
         Path file = null;
+        var membership = new HashMap<String, String>();
         Iterator<String> words = List.of(arguments).iterator();
         while (words.hasNext()) {
             String word = words.next();
+            if (word.equals(CLUSTER)) {
+                membership.put(CLUSTER, "");
+                continue;
+            }
             int equals = word.indexOf('=');
             boolean isJoined = equals > 0;
             String option = isJoined ? word.substring(0, equals) : word;
             boolean isConfig = option.equals(ConfigOption.NAME);
             List<String> names = SETTINGS.getOrDefault(option, List.of());
-            if (names.isEmpty() && !isConfig && !option.equals(SET)) {
+            boolean isOfMembership = List.of(JOIN, INVITATION, CONTROLLER_PORT).contains(option);
+            if (names.isEmpty() && !isConfig && !isOfMembership && !option.equals(SET)) {
                 throw new IllegalArgumentException("unknown option " + option + " for up");
             }
             if (!isJoined && !words.hasNext()) {
@@ -69,6 +92,9 @@ record UpCommand(List<Given> settings, @Nullable Path file) {
             String value = isJoined ? word.substring(equals + 1) : words.next();
             if (isConfig) {
                 file = Path.of(value);
+            } else if (isOfMembership) {
+                check(option, value);
+                membership.put(option, value);
             } else if (option.equals(SET)) {
                 settings.add(setting(value));
             } else {
@@ -76,7 +102,10 @@ record UpCommand(List<Given> settings, @Nullable Path file) {
                 names.forEach(name -> settings.add(new Given(name, value, option)));
             }
         }
-        return new UpCommand(List.copyOf(settings), file);
+        if (membership.containsKey(INVITATION) && !membership.containsKey(JOIN)) {
+            throw new IllegalArgumentException(INVITATION + " requires " + JOIN);
+        }
+        return new UpCommand(List.copyOf(settings), file, Map.copyOf(membership));
     }
 
     /**

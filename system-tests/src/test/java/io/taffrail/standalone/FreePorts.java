@@ -28,6 +28,15 @@ public final class FreePorts {
         throw new IllegalStateException("no port is free from " + FIRST + " on");
     }
 
+    /** The first of two consecutive ports. */
+    public static synchronized int nextPair() {
+        int first = next();
+        for (int second = next(); second != first + 1; second = next()) {
+            first = second;
+        }
+        return first;
+    }
+
     private static boolean isFree(int port) {
         try (var socket = new ServerSocket(port)) {
             return socket.isBound();

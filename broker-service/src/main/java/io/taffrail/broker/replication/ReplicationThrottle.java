@@ -1,7 +1,9 @@
 package io.taffrail.broker.replication;
 
+import io.taffrail.kernel.balance.RebalanceState;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.ThrottledReplicas;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
@@ -34,6 +36,11 @@ public final class ReplicationThrottle {
 
     private volatile MetadataImage image = MetadataImage.EMPTY;
 
+    /**
+     * During a rebalance, all new replicas are throttled, whether their topics name them or not.
+     */
+    private volatile boolean isRebalancing;
+
     public ReplicationThrottle(int localId, Clock clock) {
         this.localId = localId;
         this.asLeader = new ByteRate(clock);
@@ -46,8 +53,17 @@ public final class ReplicationThrottle {
         synchronized (parsed) {
             parsed.clear();
         }
-        asLeader.limit(configs.brokerLong(BrokerConfigs.LEADER_REPLICATION_THROTTLED_RATE));
-        asFollower.limit(configs.brokerLong(BrokerConfigs.FOLLOWER_REPLICATION_THROTTLED_RATE));
+        isRebalancing = RebalanceState.of(next) != null;
+        long limit =
+                isRebalancing ? configs.brokerLong(RebalanceConfigs.THROTTLE) : ByteRate.UNLIMITED;
+        asLeader.limit(
+                Math.min(
+                        limit,
+                        configs.brokerLong(BrokerConfigs.LEADER_REPLICATION_THROTTLED_RATE)));
+        asFollower.limit(
+                Math.min(
+                        limit,
+                        configs.brokerLong(BrokerConfigs.FOLLOWER_REPLICATION_THROTTLED_RATE)));
     }
 
     /**
@@ -60,7 +76,8 @@ public final class ReplicationThrottle {
         return asLeader.isLimited()
                 && fetchOffset < highWatermark
                 && isCatchingUp(topicId, partition, follower)
-                && isListed(TopicConfigs.LEADER_THROTTLED_REPLICAS, topicId, partition);
+                && (isRebalanced(topicId, partition, follower)
+                        || isListed(TopicConfigs.LEADER_THROTTLED_REPLICAS, topicId, partition));
     }
 
     /**
@@ -74,7 +91,8 @@ public final class ReplicationThrottle {
         return asFollower.isLimited()
                 && fetchOffset < highWatermark
                 && isCatchingUp(topicId, partition, localId)
-                && isListed(TopicConfigs.FOLLOWER_THROTTLED_REPLICAS, topicId, partition);
+                && (isRebalanced(topicId, partition, localId)
+                        || isListed(TopicConfigs.FOLLOWER_THROTTLED_REPLICAS, topicId, partition));
     }
 
     /** Whether nothing that counts may be sent now. */
@@ -98,6 +116,11 @@ public final class ReplicationThrottle {
     /** After how many milliseconds to look again whether what counts may be fetched; 0 for now. */
     public long waitMsAsFollower() {
         return Math.min(LOOK_AGAIN_MS, asFollower.waitMs());
+    }
+
+    private boolean isRebalanced(UUID topicId, int partition, int replica) {
+        PartitionImage now = isRebalancing ? image.partition(topicId, partition) : null;
+        return now != null && now.addingReplicas().contains(replica);
     }
 
     private boolean isCatchingUp(UUID topicId, int partition, int replica) {

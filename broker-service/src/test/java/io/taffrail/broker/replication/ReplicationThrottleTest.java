@@ -2,8 +2,10 @@ package io.taffrail.broker.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.kernel.balance.RebalanceState;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent;
@@ -68,6 +70,33 @@ class ReplicationThrottleTest {
     void aLeaderThatTheTopicDoesNotNameHoldsNothingBack() {
         limit();
         set(ConfigResource.topic("orders"), TopicConfigs.LEADER_THROTTLED_REPLICAS, "0:2,1:1");
+        assertThat(throttle(LEADER).countsAsLeader(TOPIC, 0, COPY, 5, 6)).isFalse();
+    }
+
+    @Test
+    void aRebalanceThrottlesOnlyTheReplicasThatItAdds() {
+        PartitionImage now = image.partition(TOPIC, 0);
+        happens(
+                new MetadataEvent.PartitionChanged(
+                        TOPIC,
+                        now.withReplicas(
+                                List.of(1, 2, 3, 4),
+                                List.of(4),
+                                List.of(),
+                                LEADER,
+                                now.isr(),
+                                List.of()),
+                        MetadataEvent.ChangeReason.REASSIGNMENT_BEGUN));
+        set(ConfigResource.topic("orders"), TopicConfigs.LEADER_THROTTLED_REPLICAS, "");
+        assertThat(throttle(LEADER).countsAsLeader(TOPIC, 0, 4, 5, 6)).isFalse();
+
+        set(
+                ConfigResource.ALL_BROKERS,
+                RebalanceConfigs.STATE,
+                new RebalanceState(0, 1, 1, 0, 0, true).encode());
+
+        assertThat(throttle(LEADER).countsAsLeader(TOPIC, 0, 4, 5, 6)).isTrue();
+        assertThat(throttle(4).countsAsFollower(TOPIC, 0, 5, 6)).isTrue();
         assertThat(throttle(LEADER).countsAsLeader(TOPIC, 0, COPY, 5, 6)).isFalse();
     }
 

@@ -5,8 +5,11 @@ import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
 import io.taffrail.cli.gateway.EventsCommand;
+import io.taffrail.cli.gateway.FinalizeUpgradeCommand;
 import io.taffrail.cli.gateway.HealthCommand;
 import io.taffrail.cli.gateway.InfoCommand;
+import io.taffrail.cli.gateway.InviteCommand;
+import io.taffrail.cli.gateway.RebalanceCommand;
 import io.taffrail.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,9 +35,16 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "cluster",
         description =
-                "Show the nodes, health and events of any cluster, or run a"
+                "Inspect, rebalance and upgrade any cluster, or run a"
                         + " multi-process cluster on this machine.",
-        subcommands = {InfoCommand.class, HealthCommand.class, EventsCommand.class})
+        subcommands = {
+            InfoCommand.class,
+            HealthCommand.class,
+            EventsCommand.class,
+            RebalanceCommand.class,
+            InviteCommand.class,
+            FinalizeUpgradeCommand.class
+        })
 public final class ClusterCommand {
 
     @Spec private CommandSpec spec = CommandSpec.create();

@@ -11,12 +11,15 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -190,6 +193,19 @@ public final class GatewayClient {
                         body);
         planned.show(response.path("plan_id").asString(""));
         return response;
+    }
+
+    /** The gateway's TLS certificate, after it was verified; empty for plain HTTP. */
+    public Optional<Certificate> certificate() throws InterruptedException {
+        SSLSession session =
+                exchange(request("/v3/clusters").GET().build()).sslSession().orElse(null);
+        try {
+            return session == null
+                    ? Optional.empty()
+                    : Optional.of(session.getPeerCertificates()[0]);
+        } catch (SSLPeerUnverifiedException e) {
+            throw silence();
+        }
     }
 
     public String clusterId() {

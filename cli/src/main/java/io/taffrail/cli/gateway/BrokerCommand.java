@@ -1,6 +1,7 @@
 package io.taffrail.cli.gateway;
 
 import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
@@ -15,8 +16,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** {@code taffrail broker list|drain}. */
-@Command(name = "broker", description = "List and drain brokers.")
+/** {@code taffrail broker list|drain|decommission}. */
+@Command(
+        name = "broker",
+        description =
+                "List, drain and decommission brokers. Without a subcommand, `taffrail broker [--config FILE]` runs a broker.")
 public final class BrokerCommand {
 
     @Command(
@@ -107,6 +111,36 @@ public final class BrokerCommand {
             Output.json(System.out, planned.json(json));
         } else {
             System.out.println(sentence(id, end, dryRun, ledBefore, ledNow));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "decommission",
+            description =
+                    "Move all replicas off a broker and unregister it; the broker then exits. A node of `taffrail up` also leaves the controller quorum.",
+            mixinStandardHelpOptions = true)
+    int decommission(
+            @Mixin ReplicaMoves moves,
+            @Parameters(paramLabel = "BROKER", description = "The broker id.") int id)
+            throws InterruptedException {
+        if (moves.run(
+                "brokers/" + id + "/decommission",
+                null,
+                progress ->
+                        progress.path("decommissioning_broker_ids")
+                                .valueStream()
+                                .noneMatch(each -> each.asInt() == id))) {
+            if (moves.get("/brokers/-/drain")
+                    .path("data")
+                    .valueStream()
+                    .anyMatch(each -> each.path("broker_id").asInt() == id)) {
+                throw new CommandFailure(
+                        "Broker "
+                                + id
+                                + " is still registered, because its decommission was cancelled.");
+            }
+            moves.report("broker " + id + " is decommissioned");
         }
         return 0;
     }

@@ -1,12 +1,14 @@
 package io.taffrail.cli.gateway;
 
 import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.GatewayClient;
 import io.taffrail.cli.command.Output;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,15 +41,44 @@ public final class HealthCommand implements Callable<Integer> {
         String level = health.path("level").asString(BAD);
         List<String> sentences = new ArrayList<>();
         health.path("sentences").forEach(each -> sentences.add(each.asString("")));
+        JsonNode tolerance = faultTolerance();
         if (as.isJson()) {
             var json = new LinkedHashMap<String, Object>();
             json.put("level", level);
             json.put("sentences", sentences);
+            if (tolerance != null) {
+                json.put("survives_node_loss", tolerance.path("survives_node_loss"));
+                json.put("risks", tolerance.path("risks"));
+            }
             Output.json(System.out, json);
         } else {
             System.out.println(level + ": " + String.join("; ", sentences));
+            System.out.println(
+                    "survives the loss of a node: "
+                            + (tolerance == null
+                                    ? "unknown"
+                                    : tolerance.path("risks").isEmpty() ? "yes" : "no"));
+            if (tolerance != null) {
+                tolerance
+                        .path("risks")
+                        .forEach(risk ->
+                                System.out.println(
+                                        "  "
+                                                + risk.path("problem").asString()
+                                                + ": "
+                                                + risk.path("remedy").asString()));
+            }
         }
         boolean isWell = level.equals(OK) || (onlyBad && !level.equals(BAD));
         return isWell ? 0 : 1;
+    }
+
+    /** Null if the gateway is of an earlier release, or cannot determine it. */
+    private @Nullable JsonNode faultTolerance() throws InterruptedException {
+        try {
+            return gateway.get("/v3/clusters/local/fault-tolerance");
+        } catch (CommandFailure e) {
+            return null;
+        }
     }
 }

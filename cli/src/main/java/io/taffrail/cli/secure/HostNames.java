@@ -1,5 +1,6 @@
 package io.taffrail.cli.secure;
 
+import io.taffrail.certificate.NodeCertificate;
 import io.taffrail.cli.command.CommandFailure;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -21,7 +22,7 @@ final class HostNames {
     static List<String> of(List<String> given) {
         Set<String> names = new LinkedHashSet<>();
         for (String name : given) {
-            if (!isAddress(name) && !name.matches(NAME)) {
+            if (!NodeCertificate.isAddress(name) && !name.matches(NAME)) {
                 throw new CommandFailure(
                         "--host '%s' is not a host name or IP address. Omit the scheme and port."
                                 .formatted(name));
@@ -38,13 +39,5 @@ final class HostNames {
             // A machine whose name has no address; the other names remain.
         }
         return List.copyOf(names);
-    }
-
-    static boolean isAddress(String name) {
-        try {
-            return !InetAddress.ofLiteral(name).getHostAddress().isEmpty();
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.taffrail.cli.secure;
 
+import io.taffrail.certificate.NodeCertificate;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Output;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.taffrail.cli.secure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.certificate.NodeCertificate;
 import io.taffrail.cli.command.CommandFailure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -62,6 +62,7 @@ class ArchitectureTest {
                 .resideInAnyPackage(
                         "io.taffrail.kernel.metadata..",
                         "io.taffrail.kernel.config..",
+                        "io.taffrail.kernel.balance..",
                         "io.taffrail.kernel.machine..")
                 .should()
                 .dependOnClassesThat()

@@ -14,11 +14,18 @@ class ArchitectureTest {
                 .should()
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
-                        "io.taffrail.plan", "io.taffrail.text", "java..", "org.jspecify..")
+                        "io.taffrail.plan",
+                        "io.taffrail.text",
+                        "io.taffrail.certificate",
+                        "java..",
+                        "org.jspecify..")
                 .because("the command line uses them, and shares no other code with the services")
                 .check(
                         new ClassFileImporter()
                                 .withImportOption(new ImportOption.DoNotIncludeTests())
-                                .importPackages("io.taffrail.plan", "io.taffrail.text"));
+                                .importPackages(
+                                        "io.taffrail.plan",
+                                        "io.taffrail.certificate",
+                                        "io.taffrail.text"));
     }
 }

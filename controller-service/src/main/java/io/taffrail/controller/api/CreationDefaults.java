@@ -6,6 +6,7 @@ import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.ConfigValue;
 import io.taffrail.kernel.config.CoordinatorConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.config.TransactionConfigs;
 import io.taffrail.kernel.fault.Rejection;
@@ -69,7 +70,10 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
     /** Three, or one on each broker of a smaller cluster. */
     private static int stateReplicas(MetadataImage image) {
         long brokers =
-                image.nodes().stream().filter(node -> node.role() == NodeRole.BROKER).count();
+                image.nodes().stream()
+                        .filter(node -> node.role() == NodeRole.BROKER)
+                        .filter(node -> !RebalanceConfigs.isDecommissioned(image, node.id()))
+                        .count();
         return Math.clamp(brokers, 1, 3);
     }
 

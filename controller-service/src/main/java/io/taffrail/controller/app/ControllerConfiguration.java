@@ -13,6 +13,7 @@ import io.taffrail.controller.quorum.RatisMetadataLog;
 import io.taffrail.controller.rest.EventController;
 import io.taffrail.controller.rest.MetadataController;
 import io.taffrail.controller.rest.Problems;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.UnreadableMetadata;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
@@ -28,7 +29,9 @@ import io.taffrail.service.ScrapeProperties;
 import io.taffrail.service.SecurityConfiguration;
 import io.taffrail.service.start.ServiceStart;
 import java.security.SecureRandom;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,23 +63,31 @@ public class ControllerConfiguration {
     MetadataLog metadataLog(
             ControllerProperties properties,
             MeterRegistry registry,
-            NodeSecurity controllerSecurity) {
+            NodeSecurity controllerSecurity,
+            JoinedControllers joined,
+            ObjectProvider<MetadataLog> self) {
         Clock clock = Clock.system();
+        QuorumConfig quorum = properties.quorum();
+        Supplier<Collection<String>> hosts =
+                () ->
+                        joined.hosts(
+                                quorum.isJoinable()
+                                        ? self.getObject().image()
+                                        : MetadataImage.EMPTY);
         var log =
                 new RatisMetadataLog(
-                        encrypted(properties.quorum(), controllerSecurity),
+                        quorum.isAlone()
+                                ? quorum
+                                : quorum.encryptedBy(controllerSecurity.ofQuorum(hosts)),
                         clock,
                         new SecureRandom().nextLong(),
                         ControllerConfiguration::halt);
         return new MeteredLog(log, clock, registry);
     }
 
-    private static QuorumConfig encrypted(QuorumConfig quorum, NodeSecurity security) {
-        return quorum.isAlone()
-                ? quorum
-                : quorum.encryptedBy(
-                        security.ofQuorum(
-                                quorum.peers().stream().map(QuorumConfig.Peer::host).toList()));
+    @Bean
+    JoinedControllers joinedControllers(ControllerProperties properties) {
+        return new JoinedControllers(properties.quorum());
     }
 
     /** What its listener asks of its clients, and how controllers encrypt. */
@@ -116,12 +127,16 @@ public class ControllerConfiguration {
             ControllerProperties properties,
             MetadataLog log,
             DataSource projectionDatabase,
+            JoinedControllers joined,
             NodeSecurity controllerSecurity) {
         Clock clock = Clock.system();
         Loop loop =
                 new ThreadLoop("controller", MAILBOX_LIMIT, clock, ControllerConfiguration::halt);
         if (properties.firstUsersFile() != null) {
             log.listen(new FirstUsers(log, loop, properties.firstUsersFile()));
+        }
+        if (properties.joinable()) {
+            joined.follow(log, loop);
         }
         var history = new HistoryTable(projectionDatabase);
         return new ControllerNode(
@@ -147,8 +162,12 @@ public class ControllerConfiguration {
 
     /** For services in the same process: the listener's port may be any free one. */
     @Bean
-    ControllerAddresses controllerAddresses(ControllerNode node, ControllerProperties properties) {
-        return () -> List.of(new NodeAddress(properties.host(), node.port()));
+    ControllerAddresses controllerAddresses(
+            ControllerNode node, ControllerProperties properties, JoinedControllers joined) {
+        return () ->
+                properties.joinable()
+                        ? joined.addresses()
+                        : List.of(new NodeAddress(properties.host(), node.port()));
     }
 
     /**

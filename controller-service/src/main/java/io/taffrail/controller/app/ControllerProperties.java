@@ -1,8 +1,10 @@
 package io.taffrail.controller.app;
 
 import io.taffrail.controller.ControllerConfig;
+import io.taffrail.controller.quorum.JoinMarker;
 import io.taffrail.controller.quorum.QuorumConfig;
 import io.taffrail.kernel.config.BrokerConfigs;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +24,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     process whose services share a listener
  * @param peers all controllers, including this one, as {@code id@host:port} with their quorum
  *     ports; empty for a single controller, which opens no quorum port
+ * @param joinable whether other nodes can join this one with `taffrail up --join`; set by `taffrail
+ *     up --cluster`
  * @param electionTimeout how long a controller waits for the leader before it starts an election,
  *     plus up to 50% of random jitter; at least 100 ms. With 700 ms, a new leader is elected within
  *     2 s; a shorter timeout detects failures sooner, a longer one tolerates longer pauses
@@ -43,6 +47,7 @@ public record ControllerProperties(
         @DefaultValue("127.0.0.1") String host,
         @DefaultValue("9093") int kafkaPort,
         @DefaultValue List<String> peers,
+        @DefaultValue("false") boolean joinable,
         @DefaultValue("700ms") Duration electionTimeout,
         @DefaultValue("2s") Duration sessionTimeout,
         @DefaultValue("10000") long snapshotEntries,
@@ -86,16 +91,30 @@ public record ControllerProperties(
         }
     }
 
+    /** Whether the data directory has a metadata log, even a partial one. */
+    public static boolean hasLog(Path dataDir) throws IOException {
+        return JoinMarker.hasLog(dataDir.resolve("metadata"));
+    }
+
+    /**
+     * Prepares an empty data directory for a controller with a new id, which adds itself to the
+     * quorum.
+     */
+    public static void prepareJoin(Path dataDir) throws IOException {
+        JoinMarker.writeForNewcomer(dataDir.resolve("metadata"));
+    }
+
     QuorumConfig quorum() {
         Path directory = dataDir.resolve("metadata");
         return new QuorumConfig(
-                nodeId,
-                peers.isEmpty()
-                        ? List.of(new QuorumConfig.Peer(nodeId, "localhost", 0))
-                        : peers.stream().map(QuorumConfig.Peer::parse).toList(),
-                directory,
-                Math.toIntExact(electionTimeout.toMillis()),
-                snapshotEntries);
+                        nodeId,
+                        peers.isEmpty()
+                                ? List.of(new QuorumConfig.Peer(nodeId, "localhost", 0))
+                                : peers.stream().map(QuorumConfig.Peer::parse).toList(),
+                        directory,
+                        Math.toIntExact(electionTimeout.toMillis()),
+                        snapshotEntries)
+                .joinable(joinable);
     }
 
     /** Kafka's name for it goes before ours, for who brings Kafka's file along. */

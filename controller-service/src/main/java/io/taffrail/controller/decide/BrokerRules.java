@@ -54,6 +54,12 @@ final class BrokerRules {
         if (misfit.isPresent()) {
             return Decision.unchanged(misfit.get());
         }
+        if (RebalanceRules.isOfDecommissioned(image, command)) {
+            return refuse(
+                    Rejection.POLICY_VIOLATION,
+                    "broker %d was decommissioned: start it with empty log directories",
+                    id);
+        }
         NodeImage present = image.node(id);
         if (present != null && isRetry(present, command)) {
             return Decision.unchanged(new NodeAdmitted(present.epoch()));
@@ -77,6 +83,7 @@ final class BrokerRules {
                         false,
                         command.logDirectories());
         var events = new ArrayList<MetadataEvent>();
+        events.addAll(RebalanceRules.whenRegistered(image, id));
         events.add(new NodeRegistered(node));
         List<MetadataEvent> elections =
                 ElectionRules.whenGone(image, id, ChangeReason.LEADER_FENCED);

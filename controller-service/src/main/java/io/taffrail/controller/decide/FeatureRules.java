@@ -128,6 +128,9 @@ public final class FeatureRules {
             }
             events.addAll(AccountRules.withdrawn(image.access()));
         }
+        if (command.level() < RulesLevels.RESIZING) {
+            events.addAll(RebalanceRules.withdrawn(image));
+        }
         if (command.level() < AgreedSettings.LEVEL) {
             Optional<Refused> inTheWay = AgreedSettings.inTheWay(image);
             if (inTheWay.isPresent()) {
@@ -166,6 +169,9 @@ public final class FeatureRules {
         }
         if (!(command instanceof AlterConfigs alter)) {
             return 0;
+        }
+        if (RebalanceRules.needLevel(alter)) {
+            return RulesLevels.RESIZING;
         }
         boolean drains =
                 alter.edits().stream()

@@ -1,5 +1,6 @@
 package io.taffrail.controller.decide;
 
+import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -27,6 +28,11 @@ final class ReplicaLists {
             if (node == null || node.role() != NodeRole.BROKER) {
                 return bad(
                         "replica list %s contains %d, which is not a registered broker",
+                        replicas, id);
+            }
+            if (RebalanceConfigs.isDecommissioned(image, id)) {
+                return bad(
+                        "replica list %s contains broker %d, which is being decommissioned: choose another",
                         replicas, id);
             }
         }

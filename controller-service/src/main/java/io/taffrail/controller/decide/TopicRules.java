@@ -7,6 +7,7 @@ import io.taffrail.controller.command.CommandReply.TopicMade;
 import io.taffrail.controller.command.ControllerCommand.CreatePartitions;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
+import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
@@ -237,7 +238,10 @@ final class TopicRules {
                     replicationFactor);
         }
         var brokers =
-                image.nodes().stream().filter(node -> node.role() == NodeRole.BROKER).toList();
+                image.nodes().stream()
+                        .filter(node -> node.role() == NodeRole.BROKER)
+                        .filter(node -> !RebalanceConfigs.isDecommissioned(image, node.id()))
+                        .toList();
         var placement = new Placement(brokers, DrainRules.draining(image), seed);
         if (placement.livingCount() == 0) {
             return bad(

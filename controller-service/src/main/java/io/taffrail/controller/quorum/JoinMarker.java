@@ -20,11 +20,16 @@ import java.util.stream.Stream;
  * <p>Its content is one word: {@code member} when this controller had its place before and may take
  * it again by itself, {@code guest} when an operator has to give it one. The file is synced before
  * the first byte of the log and goes after the last one that was missing.
+ *
+ * <p>With {@code newcomer}, the controller has an id that never voted. It adds itself, and keeps
+ * its log at a restart: no prefix of that log makes it a voter too early, and a quorum of two could
+ * not admit it again.
  */
-final class JoinMarker {
+public final class JoinMarker {
 
     private static final String MEMBER = "member";
     private static final String GUEST = "guest";
+    private static final String NEWCOMER = "newcomer";
 
     /** Where a damaged log is kept for inspection; Ratis ignores it. */
     static final String DAMAGED = "damaged";
@@ -45,15 +50,27 @@ final class JoinMarker {
         return isThere() && Files.readString(file).strip().equals(MEMBER);
     }
 
+    boolean isOfNewcomer() throws IOException {
+        return isThere() && Files.readString(file).strip().equals(NEWCOMER);
+    }
+
+    /** Prepares an empty metadata directory for a controller that adds itself to the quorum. */
+    public static void writeForNewcomer(Path directory) throws IOException {
+        new JoinMarker(Files.createDirectories(directory)).write(NEWCOMER);
+    }
+
     void write(boolean isMember) throws IOException {
+        write(isMember ? MEMBER : GUEST);
+    }
+
+    private void write(String word) throws IOException {
         try (var channel =
                 FileChannel.open(
                         file,
                         StandardOpenOption.CREATE,
                         StandardOpenOption.WRITE,
                         StandardOpenOption.TRUNCATE_EXISTING)) {
-            channel.write(
-                    ByteBuffer.wrap((isMember ? MEMBER : GUEST).getBytes(StandardCharsets.UTF_8)));
+            channel.write(ByteBuffer.wrap(word.getBytes(StandardCharsets.UTF_8)));
             channel.force(true);
         }
         syncDirectory();
@@ -67,6 +84,10 @@ final class JoinMarker {
     /** Whether there is a log, whole or not: Ratis keeps each in a directory of its own. */
     boolean hasLog() throws IOException {
         return !logs().isEmpty();
+    }
+
+    public static boolean hasLog(Path directory) throws IOException {
+        return Files.isDirectory(directory) && new JoinMarker(directory).hasLog();
     }
 
     private List<Path> logs() throws IOException {

@@ -1,5 +1,6 @@
 package io.taffrail.controller.quorum;
 
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.security.QuorumKeys;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -128,9 +129,20 @@ final class PeerProbe implements AutoCloseable {
      *     empty when it did not respond
      */
     Optional<String> clusterId(int id) {
+        return query(id, Message.EMPTY);
+    }
+
+    /** The highest rules level of another controller; 0 if it is down or does not report one. */
+    int levelMax(int id) {
+        return query(id, Message.valueOf(RulesLevels.FEATURE))
+                .filter(level -> level.matches("\\d{1,4}"))
+                .map(Integer::parseInt)
+                .orElse(0);
+    }
+
+    private Optional<String> query(int id, Message query) {
         try {
-            RaftClientReply reply =
-                    client.io().sendStaleRead(Message.EMPTY, -1, RatisNames.peerId(id));
+            RaftClientReply reply = client.io().sendStaleRead(query, -1, RatisNames.peerId(id));
             return reply.isSuccess()
                     ? Optional.of(reply.getMessage().getContent().toStringUtf8())
                     : Optional.empty();

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param auditMs how often a leader asks the other voters what they really have; unused by a quorum
  *     of one
  * @param keys encrypt what controllers say among themselves; null for plain text
+ * @param isJoinable whether it opens its port even as the only peer, so that others can join
  */
 public record QuorumConfig(
         int nodeId,
@@ -27,7 +28,8 @@ public record QuorumConfig(
         int electionTimeoutMs,
         long snapshotEntries,
         int auditMs,
-        @Nullable QuorumKeys keys) {
+        @Nullable QuorumKeys keys,
+        boolean isJoinable) {
 
     private static final int AUDIT_MS = 5_000;
 
@@ -51,6 +53,11 @@ public record QuorumConfig(
                 throw new IllegalArgumentException(notAPeer(text), e);
             }
             throw new IllegalArgumentException(notAPeer(text));
+        }
+
+        /** The inverse of {@link #parse}. */
+        public String encode() {
+            return id + "@" + host + ":" + port;
         }
 
         private static String notAPeer(String text) {
@@ -109,10 +116,53 @@ public record QuorumConfig(
         this(nodeId, peers, directory, electionTimeoutMs, snapshotEntries, auditMs, null);
     }
 
+    public QuorumConfig(
+            int nodeId,
+            List<Peer> peers,
+            Path directory,
+            int electionTimeoutMs,
+            long snapshotEntries,
+            int auditMs,
+            @Nullable QuorumKeys keys) {
+        this(nodeId, peers, directory, electionTimeoutMs, snapshotEntries, auditMs, keys, false);
+    }
+
     /** The same, encrypted by those; in plain text for null. */
     public QuorumConfig encryptedBy(@Nullable QuorumKeys by) {
         return new QuorumConfig(
-                nodeId, peers, directory, electionTimeoutMs, snapshotEntries, auditMs, by);
+                nodeId,
+                peers,
+                directory,
+                electionTimeoutMs,
+                snapshotEntries,
+                auditMs,
+                by,
+                isJoinable);
+    }
+
+    public QuorumConfig joinable(boolean isOpen) {
+        return new QuorumConfig(
+                nodeId,
+                peers,
+                directory,
+                electionTimeoutMs,
+                snapshotEntries,
+                auditMs,
+                keys,
+                isOpen);
+    }
+
+    /**
+     * A controller that began alone is in the log without its address, which only the peers give.
+     */
+    List<Peer> withAddresses(List<Peer> members) {
+        return members.size() != 1
+                ? members
+                : List.of(
+                        peers.stream()
+                                .filter(peer -> peer.id() == members.getFirst().id())
+                                .findFirst()
+                                .orElse(members.getFirst()));
     }
 
     /** A quorum of one. */
@@ -121,8 +171,8 @@ public record QuorumConfig(
                 nodeId, List.of(new Peer(nodeId, "localhost", 0)), directory, 1_000, 10_000);
     }
 
-    /** Whether there is no other controller. */
+    /** Whether there is no other controller, and none can join. */
     public boolean isAlone() {
-        return peers.size() == 1;
+        return peers.size() == 1 && !isJoinable;
     }
 }

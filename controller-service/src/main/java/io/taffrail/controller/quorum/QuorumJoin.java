@@ -33,6 +33,7 @@ import org.slf4j.LoggerFactory;
  *       controller in again. Until then it neither votes nor counts.
  *   <li>Another has a log in which this controller is not a member: it waits until an operator adds
  *       it.
+ *   <li>This controller is a newcomer, whose id the cluster has just assigned: it adds itself.
  *   <li>One cannot be asked, and the others know nothing: it waits.
  * </ul>
  */
@@ -94,6 +95,7 @@ final class QuorumJoin implements AutoCloseable {
     }
 
     private boolean step(PeerProbe probe) throws IOException {
+        isOut |= marker.isOfNewcomer();
         Map<Integer, Found> others = new TreeMap<>();
         for (QuorumConfig.Peer peer : others()) {
             others.put(peer.id(), probe.ask(peer.id()));
@@ -142,12 +144,14 @@ final class QuorumJoin implements AutoCloseable {
             say("has opened a log and is being added to the quorum");
             return false;
         }
-        boolean isGuest = !isMember && !marker.isOfMember();
+        boolean isGuest = !isMember && !marker.isOfMember() && !marker.isOfNewcomer();
         if (isGuest) {
             return waitAsGuest(leader, all);
         }
         List<QuorumConfig.Peer> without =
-                leader.members().stream().filter(peer -> peer.id() != config.nodeId()).toList();
+                config.withAddresses(leader.members()).stream()
+                        .filter(peer -> peer.id() != config.nodeId())
+                        .toList();
         if (!isOut) {
             say("has no log, but its quorum has one: rejoining");
             marker.write(true);
@@ -186,7 +190,7 @@ final class QuorumJoin implements AutoCloseable {
             addGroup(RaftGroup.valueOf(RatisNames.GROUP));
             isOut = true;
         }
-        say("is waiting to be added to the quorum (kafka-metadata-quorum add-controller)");
+        say("is waiting to be added to the quorum (taffrail controller add)");
         return false;
     }
 

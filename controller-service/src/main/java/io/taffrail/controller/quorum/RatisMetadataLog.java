@@ -10,12 +10,9 @@ import io.taffrail.controller.decide.FeatureRules;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
-import io.taffrail.protocol.security.QuorumKeys;
-import io.taffrail.protocol.server.NetworkWarning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -91,7 +88,7 @@ public final class RatisMetadataLog implements MetadataLog {
     public void start() throws IOException {
         Files.createDirectories(config.directory());
         var marker = new JoinMarker(config.directory());
-        if (marker.isThere()) {
+        if (marker.isThere() && !marker.isOfNewcomer()) {
             marker.deleteLog();
         }
         clusterId.load(marker.hasLog());
@@ -102,7 +99,7 @@ public final class RatisMetadataLog implements MetadataLog {
         } catch (IOException | RuntimeException failure) {
             joinAgain(marker, DamagedFiles.in(config, failure));
         }
-        warnOfStrangers();
+        QuorumWarnings.ofOpenListener(config);
     }
 
     private void open(JoinMarker marker) throws IOException {
@@ -121,7 +118,8 @@ public final class RatisMetadataLog implements MetadataLog {
                         .setProperties(RatisProperties.of(config))
                         .setParameters(parameters())
                         .setOption(marker.hasLog() ? StartupOption.RECOVER : StartupOption.FORMAT);
-        boolean mustBeAdmitted = !config.isAlone() && !marker.hasLog();
+        boolean mustBeAdmitted =
+                config.peers().size() > 1 && (!marker.hasLog() || marker.isOfNewcomer());
         if (!mustBeAdmitted) {
             builder.setGroup(RatisNames.group(config.peers()));
         }
@@ -129,6 +127,9 @@ public final class RatisMetadataLog implements MetadataLog {
         server = raft;
         var transfer = new LeadershipTransfer(config, raft);
         voters = new RatisVoters(config, raft, transfer);
+        // Ratis keeps the first address that it learns of a peer, and the log may have an older
+        // one.
+        raft.getServerRpc().addRaftPeers(RatisNames.raftPeers(config.peers()));
         raft.start();
         if (!config.isAlone()) {
             var auditing = new VoterAudit(config, raft, transfer, clock);
@@ -182,23 +183,6 @@ public final class RatisMetadataLog implements MetadataLog {
         open(marker);
     }
 
-    private void warnOfStrangers() {
-        QuorumKeys keys = config.keys();
-        if (keys != null && !keys.isTransition()) {
-            return;
-        }
-        config.peers().stream()
-                .filter(peer -> !config.isAlone() && peer.id() == config.nodeId())
-                .map(self ->
-                        NetworkWarning.of(
-                                "QUORUM",
-                                self.host(),
-                                self.port(),
-                                "impersonate a controller and change the cluster's metadata"))
-                .filter(Objects::nonNull)
-                .forEach(LOG::warn);
-    }
-
     @Override
     public MetadataImage image() {
         return state.image();
@@ -235,6 +219,14 @@ public final class RatisMetadataLog implements MetadataLog {
         if (objection.isPresent()) {
             return CompletableFuture.completedFuture(objection.get());
         }
+        return UpgradeCheck.objection(config, this, command)
+                .thenCompose(refused ->
+                        refused.map(CompletableFuture::<CommandReply>completedFuture)
+                                .orElseGet(() -> submit(raft, command, principal)));
+    }
+
+    private CompletableFuture<CommandReply> submit(
+            RaftServer raft, ControllerCommand command, String principal) {
         byte[] bytes = CommandCodec.encode(new StampedCommand(stamp(principal), command));
         if (bytes.length > RatisProperties.COMMAND_BYTES_MAX) {
             return CompletableFuture.completedFuture(
@@ -382,6 +374,10 @@ public final class RatisMetadataLog implements MetadataLog {
                     config.nodeId(),
                     leads ? "is now the leader" : "is no longer the leader");
             state.lead(leads);
+            if (leads) {
+                CompletableFuture.runAsync(
+                        () -> QuorumWarnings.ofPeersWithoutVote(config, quorum()));
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import io.taffrail.controller.command.CommandCodec;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.kernel.metadata.ImageCodec;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -123,10 +124,16 @@ final class RatisStateMachine extends BaseStateMachine {
         }
     }
 
-    /** The only query is {@link PeerProbe#clusterId}. */
+    /**
+     * The queries are {@link PeerProbe#clusterId}, which is empty, and {@link PeerProbe#levelMax}.
+     */
     @Override
     public CompletableFuture<Message> queryStale(Message request, long minIndex) {
-        return CompletableFuture.completedFuture(Message.valueOf(clusterId.get()));
+        return CompletableFuture.completedFuture(
+                Message.valueOf(
+                        request.getContent().isEmpty()
+                                ? clusterId.get()
+                                : Short.toString(RulesLevels.SUPPORTED.max())));
     }
 
     @Override

@@ -40,10 +40,11 @@ final class RatisStatus {
             QuorumConfig config, RaftServer.Division division) {
         return config.isAlone()
                 ? config.peers()
-                : division.getRaftConf().getCurrentPeers().stream()
-                        .map(RatisNames::peer)
-                        .sorted(Comparator.comparing(QuorumConfig.Peer::id))
-                        .toList();
+                : config.withAddresses(
+                        division.getRaftConf().getCurrentPeers().stream()
+                                .map(RatisNames::peer)
+                                .sorted(Comparator.comparing(QuorumConfig.Peer::id))
+                                .toList());
     }
 
     private static List<QuorumStatus.Voter> voters(

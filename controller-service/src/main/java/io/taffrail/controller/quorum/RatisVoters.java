@@ -54,7 +54,7 @@ final class RatisVoters {
             return CompletableFuture.completedFuture(objection.get());
         }
         if (change instanceof VoterChange.Add) {
-            return submit(change, present);
+            return submit(change, config.withAddresses(present));
         }
         // It waits for other controllers, so it has a thread of its own.
         return CompletableFuture.supplyAsync(

@@ -54,17 +54,20 @@ class DestructiveOperationsTest {
     /** Writes that only add data, or that affect only the caller's own session or consumer. */
     private static final Pattern HARMLESS_ROUTES =
             Pattern.compile(
-                    "POST /topics/.*|PUT /topics/.*/table/.*|POST /(tokens|transactions)|POST /(subjects|compatibility)/.*|\\w+ /consumers/.*|POST /ui/v1/(sql|topics/.*/follow)|\\w+ /ui/v1/session|PUT .*/user-groups/.*|POST .*/account/password|POST /v3/clusters/[^/]+/(acls|acls:batch|api-keys|quorum/voters|topics|topics/[^/]+/records(:batch)?)");
+                    "POST /topics/.*|PUT /topics/.*/table/.*|POST /(tokens|transactions)|POST /(subjects|compatibility)/.*|\\w+ /consumers/.*|POST /ui/v1/(sql|topics/.*/follow)|\\w+ /ui/v1/session|PUT .*/user-groups/.*|POST .*/account/password|POST /v3/clusters/[^/]+/(acls|acls:batch|api-keys|quorum/voters|members|topics|topics/[^/]+/records(:batch)?)");
 
     private static final Pattern HARMLESS_COMMANDS =
             Pattern.compile(
-                    ".* (list|describe|get|check|infer|plugins|export)|topic create|api-key create|user-group add|schema register|cluster (info|health|events|status|up|start|resume)|produce|consume|sql|doctor|secure|bench|completion|version|help");
+                    ".* (list|describe|get|check|infer|plugins|export)|topic create|api-key create|user-group add|schema register|controller add|cluster (invite|info|health|events|status|up|start|resume)|produce|consume|sql|doctor|secure|bench|completion|version|help");
 
     /** They need several nodes. The gateway's MultiNodePlansTest runs them. */
     private static final Set<String> MULTI_NODE_ROUTES =
             Set.of(
                     "DELETE brokers/{broker}",
                     "POST leader-elections",
+                    "POST rebalance",
+                    "DELETE rebalance",
+                    "POST brokers/{broker}/decommission",
                     "DELETE quorum/voters/{controller}",
                     "POST topics/-/partitions/-/reassignment",
                     "PUT topics/{topic}/partitions/{partition}/reassignment",
@@ -157,6 +160,14 @@ class DestructiveOperationsTest {
         // A restart starts real nodes, so the next test runs only its plan.
         Set<String> covered = new HashSet<>(Set.of("cluster restart"));
         rows().filter(row -> !row.isRoute()).forEach(row -> covered.add(row.operation()));
+        // These need several nodes or an older cluster. GrowTest and JoinTest run them.
+        covered.addAll(
+                Set.of(
+                        "cluster rebalance",
+                        "cluster finalize-upgrade",
+                        "broker decommission",
+                        "controller remove",
+                        "controller replace"));
 
         assertThat(
                         commands("", Taffrail.commandLine())

@@ -10,6 +10,11 @@ import io.taffrail.controller.command.ControllerCommand.ElectLeaders;
 import io.taffrail.controller.command.ControllerCommand.PartitionName;
 import io.taffrail.controller.command.ControllerCommand.ReassignPartitions;
 import io.taffrail.controller.command.ControllerCommand.Reassignment;
+import io.taffrail.controller.decide.RebalanceRules;
+import io.taffrail.kernel.balance.RebalancePlan;
+import io.taffrail.kernel.balance.RebalancePlanner;
+import io.taffrail.kernel.balance.RebalanceState;
+import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.LogReport;
@@ -119,6 +124,81 @@ final class Administration {
         reassign(Action.REASSIGN, partition, anyBrokers(1 + random.nextInt(3)));
         if (random.nextInt(3) == 0) {
             agenda.within(500, () -> reassign(Action.REASSIGN, partition, null));
+        }
+    }
+
+    /** Balances or empties a broker, with arbitrary sizes. Sometimes it cancels all moves later. */
+    void rebalance() {
+        MetadataImage image = world.controllers().image();
+        RebalanceState running = RebalanceState.of(image);
+        if (running != null) {
+            RebalanceRules.finish(image, running)
+                    .forEach(command -> world.controllers().propose(command, _ -> {}));
+            return;
+        }
+        int leaving = random.nextInt(2 * world.brokers().size());
+        int factor = random.nextInt(4);
+        List<RebalancePlan.Broker> brokers =
+                world.brokers().stream()
+                        .map(each ->
+                                new RebalancePlan.Broker(
+                                        each.id(),
+                                        "",
+                                        Long.MAX_VALUE / 2,
+                                        each.id() == leaving
+                                                ? RebalancePlan.Use.LEAVING
+                                                : RebalancePlan.Use.OPEN))
+                        .toList();
+        List<RebalancePlan.Partition> partitions =
+                image.topics().stream()
+                        .flatMap(topic ->
+                                topic.partitions().stream()
+                                        .map(each ->
+                                                new RebalancePlan.Partition(
+                                                        topic.name(),
+                                                        each.partition(),
+                                                        each.targetReplicas(),
+                                                        random.nextLong(1L << 32),
+                                                        Math.max(
+                                                                factor,
+                                                                each.targetReplicas().size()),
+                                                        each.hasLeader())))
+                        .toList();
+        List<Reassignment> moves =
+                RebalancePlanner.balance(brokers, partitions).moves().stream()
+                        .map(each ->
+                                new Reassignment(
+                                        new PartitionName(
+                                                each.partition().topic(),
+                                                each.partition().partition()),
+                                        each.target()))
+                        .toList();
+        if (moves.isEmpty() || !redundancy.tryReassign()) {
+            return;
+        }
+        var state = new RebalanceState(0, moves.size(), 0, factor, factor == 3 ? 2 : 0, true);
+        var edit = new ConfigEdit(RebalanceConfigs.STATE, ConfigEdit.Operation.SET, state.encode());
+        world.controllers()
+                .propose(
+                        new AlterConfigs(ConfigResource.ALL_BROKERS, List.of(edit), false),
+                        _ -> {});
+        propose(Action.REASSIGN, new ReassignPartitions(true, moves));
+        if (random.nextInt(3) == 0) {
+            agenda.within(
+                    500,
+                    () -> {
+                        if (redundancy.tryReassign()) {
+                            propose(
+                                    Action.REASSIGN,
+                                    new ReassignPartitions(
+                                            true,
+                                            moves.stream()
+                                                    .map(each ->
+                                                            new Reassignment(
+                                                                    each.partition(), null))
+                                                    .toList()));
+                        }
+                    });
         }
     }
 

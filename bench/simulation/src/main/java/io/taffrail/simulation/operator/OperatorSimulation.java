@@ -47,6 +47,15 @@ public final class OperatorSimulation {
     private final List<String> topics;
     private long events;
 
+    private boolean plansMoves;
+
+    /** A run whose reassignments come from the rebalance planner. */
+    public static OperatorSimulation withRebalances(long seed) {
+        var simulation = new OperatorSimulation(seed);
+        simulation.plansMoves = true;
+        return simulation;
+    }
+
     public OperatorSimulation(long seed) {
         // Random gives nearly the same first values for neighbouring seeds.
         random = new Random(new SplittableRandom(seed).nextLong());
@@ -162,7 +171,11 @@ public final class OperatorSimulation {
             case MIN_INSYNC_REPLICAS -> administration.changeMinInSync(topic);
             case FILE_DELETE_DELAY -> administration.changeFileDeleteDelay(topic);
             case SEGMENT_MS -> administration.changeSegmentMs(topic);
-            case REASSIGN -> onAnyPartition(administration::reassign);
+            case REASSIGN ->
+                    onAnyPartition(
+                            plansMoves
+                                    ? _ -> administration.rebalance()
+                                    : administration::reassign);
             case MOVE_OFF_STOPPED_BROKER -> onAnyPartition(administration::moveOffStoppedBroker);
             case ELECT_PREFERRED_LEADERS -> administration.electPreferredLeaders();
             case CLONE -> {

@@ -57,6 +57,24 @@ class OperatorSimulationTest {
     }
 
     @Test
+    void noRecordIsLostByPlannedRebalances() {
+        long first = Long.getLong("seed", 0);
+        int rebalances = 0;
+        for (long seed = first; seed < first + Integer.getInteger("seeds", 40); seed++) {
+            OperatorSimulation simulation = OperatorSimulation.withRebalances(seed);
+            try {
+                rebalances +=
+                        simulation.actions().contains(Action.REASSIGN)
+                                ? simulation.run().getOrDefault(Action.REASSIGN, 0)
+                                : 0;
+            } catch (RuntimeException | AssertionError failure) {
+                throw new AssertionError("seed %d (%s)".formatted(seed, simulation), failure);
+            }
+        }
+        assertThat(rebalances).isPositive();
+    }
+
+    @Test
     void aSeedGivesTheSameRunEachTime() {
         var first = new OperatorSimulation(11);
         var second = new OperatorSimulation(11);

@@ -56,6 +56,12 @@ public record RulesLevels(short min, short max) {
     /** From this level on, keys record their origin, and users have groups and an audit trail. */
     public static final short ACCOUNTS = 6;
 
+    /**
+     * From this level on, nodes join with one command, and brokers are rebalanced and
+     * decommissioned.
+     */
+    public static final short RESIZING = 6;
+
     public boolean include(short level) {
         return level >= min && level <= max;
     }

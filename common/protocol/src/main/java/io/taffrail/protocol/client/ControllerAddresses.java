@@ -9,5 +9,6 @@ import java.util.List;
 @FunctionalInterface
 public interface ControllerAddresses {
 
+    /** A live, thread-safe list that is never empty. Do not copy it. */
     List<NodeAddress> get();
 }

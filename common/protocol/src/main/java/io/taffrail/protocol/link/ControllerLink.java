@@ -266,6 +266,8 @@ public final class ControllerLink implements AutoCloseable {
         rota.note(response != null);
         if (response == null) {
             retry("cannot be reached: " + (failure == null ? "" : failure.getMessage()));
+        } else if (response.errorCode() == Errors.POLICY_VIOLATION.code()) {
+            end(Registration.decommissioned(config.nodeId()));
         } else if (!logDirectories.isEmpty() && duplicate.isFinal(response.errorCode(), image())) {
             end(Registration.duplicate(config.nodeId(), image()));
         } else if (response.errorCode() != Errors.NONE.code()) {

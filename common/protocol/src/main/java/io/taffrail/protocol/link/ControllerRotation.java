@@ -46,7 +46,9 @@ final class ControllerRotation {
 
     /** Begins to ask the one whose turn it is. */
     void begin() {
-        current = all.get(Math.floorMod(turn, all.size()));
+        // The list changes when controllers join or leave.
+        List<NodeAddress> now = List.copyOf(all);
+        current = now.get(Math.floorMod(turn, now.size()));
     }
 
     /** The next one has its turn when the node asks again. */

@@ -80,6 +80,11 @@ final class Registration {
         };
     }
 
+    static String decommissioned(int nodeId) {
+        return "Broker %d was decommissioned. To add this machine to the cluster again, start it with an empty data directory."
+                .formatted(nodeId);
+    }
+
     static String duplicate(int nodeId, MetadataImage image) {
         NodeImage other = image.node(nodeId);
         return "Another process is registered as broker %d%s. Stop it, or give this broker its own taffrail.broker.node-id and empty log directories."

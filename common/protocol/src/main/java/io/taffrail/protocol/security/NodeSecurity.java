@@ -190,6 +190,11 @@ public final class NodeSecurity implements AutoCloseable {
      * @param hosts of all controllers, as they know each other
      */
     public @Nullable QuorumKeys ofQuorum(Collection<String> hosts) {
+        return ofQuorum(() -> hosts);
+    }
+
+    /** The same for hosts that change. */
+    public @Nullable QuorumKeys ofQuorum(Supplier<Collection<String>> hosts) {
         String listener = settings.ofControllers();
         return settings.protocol(listener).isEncrypted()
                 ? new QuorumKeys(

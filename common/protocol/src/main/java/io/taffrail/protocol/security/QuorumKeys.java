@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -32,7 +33,7 @@ public final class QuorumKeys {
     private static final int SUBJECT_NAME = 1;
 
     private final TlsKeys keys;
-    private final Set<String> hosts;
+    private final Supplier<Collection<String>> hosts;
     private final boolean isTransition;
     private volatile @Nullable Opened opened;
 
@@ -43,13 +44,10 @@ public final class QuorumKeys {
      * @param hosts of all controllers, as they know each other
      * @param isTransition whether some of them may not encrypt yet
      */
-    QuorumKeys(TlsKeys keys, Collection<String> hosts, boolean isTransition) {
+    QuorumKeys(TlsKeys keys, Supplier<Collection<String>> hosts, boolean isTransition) {
         this.keys = keys;
         this.isTransition = isTransition;
-        this.hosts =
-                hosts.stream()
-                        .map(host -> host.toLowerCase(Locale.ROOT))
-                        .collect(Collectors.toSet());
+        this.hosts = hosts;
         open();
     }
 
@@ -118,19 +116,25 @@ public final class QuorumKeys {
         if (!isController) {
             throw new CertificateException(
                     "the certificate of %s matches none of the controller hosts %s"
-                            .formatted(chain[0].getSubjectX500Principal(), hosts));
+                            .formatted(chain[0].getSubjectX500Principal(), hosts()));
         }
+    }
+
+    private Set<String> hosts() {
+        return hosts.get().stream()
+                .map(host -> host.toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
     }
 
     private boolean isHost(String name) {
         String wanted = name.toLowerCase(Locale.ROOT);
         return wanted.startsWith("*.")
-                ? hosts.stream()
+                ? hosts().stream()
                         .anyMatch(host ->
                                 host.indexOf('.') > 0
                                         && host.substring(host.indexOf('.'))
                                                 .equals(wanted.substring(1)))
-                : hosts.contains(wanted);
+                : hosts().contains(wanted);
     }
 
     private final class OwnKeys extends X509ExtendedKeyManager {

@@ -3,6 +3,8 @@ package io.taffrail.service.settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The settings that {@code taffrail secure} writes into a data folder. A node that is started with
@@ -12,6 +14,7 @@ final class SecuredData {
 
     private static final String FILE = "security.properties";
     private static final String FOLDER = "data";
+    private static final String USERS = "first-users";
 
     /** What names the folder, in the order in which a node looks at them. */
     private static final List<String> NAMES = List.of(NodeNames.DATA, "log.dirs", "log.dir");
@@ -24,10 +27,41 @@ final class SecuredData {
      */
     static List<Given> settings(List<List<Given>> places) {
         Path file = folder(places).resolve(FILE);
-        return Files.isRegularFile(file) ? SettingsFile.read(file) : List.of();
+        return Files.isRegularFile(file)
+                ? relocated(
+                        SettingsFile.read(file),
+                        file.toAbsolutePath().normalize().resolveSibling("security"))
+                : List.of();
     }
 
-    private static Path folder(List<List<Given>> places) {
+    /** The file has absolute paths, which must follow a directory that was moved or copied. */
+    private static List<Given> relocated(List<Given> settings, Path security) {
+        String original =
+                settings.stream()
+                        .filter(each ->
+                                each.name().equals("taffrail.controller.first-users-file")
+                                        && each.value().endsWith("/security/" + USERS))
+                        .map(each ->
+                                each.value().substring(0, each.value().length() - USERS.length()))
+                        .findFirst()
+                        .orElse(null);
+        if (original == null || !Files.exists(security.resolve(USERS))) {
+            return settings;
+        }
+        return settings.stream()
+                .map(each ->
+                        new Given(
+                                each.name(),
+                                each.value()
+                                        .replaceFirst(
+                                                "^(file:)?" + Pattern.quote(original),
+                                                "$1" + Matcher.quoteReplacement(security + "/")),
+                                each.place(),
+                                each.line()))
+                .toList();
+    }
+
+    static Path folder(List<List<Given>> places) {
         for (List<Given> place : places) {
             for (String name : NAMES) {
                 for (Given setting : place) {

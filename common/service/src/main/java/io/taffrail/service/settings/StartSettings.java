@@ -27,6 +27,7 @@ public final class StartSettings {
             List.of("taffrail.", "server.", "spring.", "springdoc.", "management.", "logging.");
 
     private final Service service;
+    private final Path dataDirectory;
     private final SettingsNotes notes = new SettingsNotes();
     private final Set<String> decided = new HashSet<>();
     private final Map<String, Object> ofCommandLine;
@@ -39,6 +40,7 @@ public final class StartSettings {
             List<Given> secured,
             List<Given> file) {
         this.service = service;
+        this.dataDirectory = SecuredData.folder(List.of(commandLine, variables, file));
         this.ofCommandLine = translate(commandLine);
         this.sources =
                 List.of(
@@ -78,6 +80,11 @@ public final class StartSettings {
      */
     public static boolean isOfNode(String name) {
         return NodeNames.contain(name);
+    }
+
+    /** Where `taffrail up` keeps the files that apply to all its services. */
+    public Path dataDirectory() {
+        return dataDirectory;
     }
 
     /** The settings of the command line as Spring takes them. */

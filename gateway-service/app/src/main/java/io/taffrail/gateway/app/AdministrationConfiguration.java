@@ -1,6 +1,7 @@
 package io.taffrail.gateway.app;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.taffrail.gateway.app.signin.ClusterSecret;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.lag.FirstUnread;
 import io.taffrail.gateway.lag.GroupLags;
@@ -30,11 +31,13 @@ import io.taffrail.gateway.rest.v3.GroupOffsetsController;
 import io.taffrail.gateway.rest.v3.GroupResets;
 import io.taffrail.gateway.rest.v3.LocalAlias;
 import io.taffrail.gateway.rest.v3.ManyTopicConfigsController;
+import io.taffrail.gateway.rest.v3.MembersController;
 import io.taffrail.gateway.rest.v3.PartitionTransactionsController;
 import io.taffrail.gateway.rest.v3.PartitionsController;
 import io.taffrail.gateway.rest.v3.QuorumController;
 import io.taffrail.gateway.rest.v3.QuotasController;
 import io.taffrail.gateway.rest.v3.ReassignmentsController;
+import io.taffrail.gateway.rest.v3.RebalanceController;
 import io.taffrail.gateway.rest.v3.RecordDeletionController;
 import io.taffrail.gateway.rest.v3.RecordsController;
 import io.taffrail.gateway.rest.v3.RequestReader;
@@ -48,9 +51,11 @@ import io.taffrail.gateway.rest.v3.UnknownPaths;
 import io.taffrail.gateway.rest.v3.UserGroupsController;
 import io.taffrail.gateway.rest.v3.UsersController;
 import io.taffrail.protocol.security.Passwords;
+import java.nio.file.Path;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 import org.springframework.http.converter.HttpMessageConverters;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.handler.MappedInterceptor;
@@ -99,6 +104,21 @@ class AdministrationConfiguration {
     @Bean
     AccountController accountController(Cluster cluster, GatewayTime time) {
         return new AccountController(cluster, new Passwords(time.clock()));
+    }
+
+    @Bean
+    RebalanceController rebalanceController(
+            Cluster cluster, ClusterMetadata metadata, GatewayTime time) {
+        return new RebalanceController(cluster, metadata, time.clock());
+    }
+
+    @Bean
+    MembersController membersController(Cluster cluster, Environment environment) {
+        String secretFile = environment.getProperty(ClusterSecret.SETTING);
+        return new MembersController(
+                cluster,
+                environment.getProperty("taffrail.controller.joinable", Boolean.class, false),
+                secretFile == null ? null : Path.of(secretFile));
     }
 
     @Bean

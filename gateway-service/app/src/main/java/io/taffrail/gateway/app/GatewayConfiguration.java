@@ -21,6 +21,7 @@ import io.taffrail.gateway.link.TransactionDirectory;
 import io.taffrail.gateway.link.Transactions;
 import io.taffrail.gateway.link.api.LinkedCluster;
 import io.taffrail.gateway.link.api.WirePartitions;
+import io.taffrail.gateway.rest.v3.RepairWatch;
 import io.taffrail.kernel.config.NodeAccess;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.runtime.Clock;
@@ -257,6 +258,17 @@ public class GatewayConfiguration {
     CanaryLifecycle canaryLifecycle(
             GatewayProperties properties, LinkedCluster cluster, MeterRegistry meters) {
         return new CanaryLifecycle(properties, cluster, meters);
+    }
+
+    @Bean
+    RepairWatch repairWatch(GatewayProperties properties, LinkedCluster cluster) {
+        return new RepairWatch(
+                properties.nodeId(),
+                cluster,
+                cluster.admin(),
+                cluster.operations(),
+                cluster.brokerProbe(),
+                Clock.system());
     }
 
     @Bean

@@ -9,6 +9,7 @@ import io.taffrail.protocol.wire.RefusedWrites;
 import io.taffrail.protocol.wire.StrayLogsRequest;
 import io.taffrail.protocol.wire.StrayLogsResponse;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +62,17 @@ public interface BrokerProbe {
 
     /** How far the partition's replicas are, by the leader that the metadata names now. */
     CompletableFuture<Answer<PartitionStanding>> standing(TopicPartition partition);
+
+    /** The sizes of the broker's logs, and its free space. */
+    CompletableFuture<Answer<Storage>> storage(int brokerId);
+
+    /**
+     * What a broker stores in its online log directories.
+     *
+     * @param totalBytes of their file systems; 0 if all are offline
+     * @param logBytes a replica that is not listed has no log yet
+     */
+    record Storage(long totalBytes, long usableBytes, Map<TopicPartition, Long> logBytes) {}
 
     /** Every setting of that broker, as it holds there. */
     CompletableFuture<Answer<List<BrokerSetting>>> settings(int brokerId);

@@ -60,8 +60,17 @@ public interface ClusterAdmin {
             Map<Integer, List<Integer>> assignments,
             Map<String, String> configs) {}
 
-    /** One setting to change; null returns it to its default. */
-    record ConfigChange(String name, @Nullable String value) {}
+    /**
+     * One setting to change; null returns it to its default.
+     *
+     * @param isAppended whether the value is added to a list, atomically
+     */
+    record ConfigChange(String name, @Nullable String value, boolean isAppended) {
+
+        public ConfigChange(String name, @Nullable String value) {
+            this(name, value, false);
+        }
+    }
 
     /** An idempotent producer's name in the log. */
     record ProducerIdentity(long id, short epoch) {}

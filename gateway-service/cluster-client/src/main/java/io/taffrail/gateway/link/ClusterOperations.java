@@ -71,8 +71,27 @@ public interface ClusterOperations {
      * @param committedIndex the last entry that a majority has
      */
     record Quorum(int leaderId, int leaderEpoch, long committedIndex, List<Voter> voters) {
+
+        /** A leader sends heartbeats several times a second. */
+        private static final long SILENCE_MS_MAX = 5_000;
+
         public Quorum {
             voters = List.copyOf(voters);
+        }
+
+        /**
+         * Whether the leader has heard from the voter lately. Compares times of the leader's clock
+         * only.
+         */
+        public boolean isUp(Voter voter) {
+            long leaderMs =
+                    voters.stream()
+                            .filter(one -> one.id() == leaderId)
+                            .mapToLong(Voter::heardMs)
+                            .findFirst()
+                            .orElse(-1);
+            return voter.id() == leaderId
+                    || (voter.heardMs() >= 0 && leaderMs - voter.heardMs() <= SILENCE_MS_MAX);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.link;
 
+import io.taffrail.gateway.link.BrokerProbe.Storage;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.NodeFacts;
@@ -15,6 +16,7 @@ import io.taffrail.protocol.wire.BrokerCounters.Replica;
 import io.taffrail.protocol.wire.BrokerCounters.Topic;
 import io.taffrail.protocol.wire.PartitionStanding;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -118,6 +120,20 @@ public final class MemoryBrokers implements BrokerProbe {
                                                 false)),
                                 knownStamp == stamp ? null : counted,
                                 replicas(brokerId, topic))));
+    }
+
+    /** Half of the disk is free, and the first partition of each counted topic holds its bytes. */
+    @Override
+    public synchronized CompletableFuture<Answer<Storage>> storage(int brokerId) {
+        Map<TopicPartition, Long> logBytes = new HashMap<>();
+        if (brokerId == 1) {
+            topics.forEach(
+                    (name, topic) -> logBytes.put(new TopicPartition(name, 0), topic.sizeBytes()));
+        }
+        return CompletableFuture.completedFuture(
+                silent.contains(brokerId)
+                        ? Answer.refused(Rejection.NETWORK_EXCEPTION, "silenced by the test")
+                        : Answer.of(new Storage(DISK_BYTES, DISK_BYTES / 2, logBytes)));
     }
 
     /** Of each log that the broker leads, a quarter is not compacted. */

@@ -17,7 +17,6 @@ final class CachedQuorum {
 
     private static final long AGE_MS_MAX = 900;
 
-    /** A leader sends heartbeats several times a second. */
     private static final long SILENCE_MS_MAX = 5_000;
 
     private final ClusterOperations operations;
@@ -79,24 +78,10 @@ final class CachedQuorum {
                                     voter.port(),
                                     voter.id() == said.leaderId(),
                                     said.leaderEpoch(),
-                                    isUp(said, voter)));
+                                    said.isUp(voter)));
                 }
             }
             return views;
-        }
-
-        /** Compares times of the leader's clock only. */
-        private static boolean isUp(ClusterOperations.Quorum quorum, Voter voter) {
-            if (voter.id() == quorum.leaderId()) {
-                return true;
-            }
-            long leaderMs =
-                    quorum.voters().stream()
-                            .filter(one -> one.id() == quorum.leaderId())
-                            .mapToLong(Voter::heardMs)
-                            .findFirst()
-                            .orElse(-1);
-            return voter.heardMs() >= 0 && leaderMs - voter.heardMs() <= SILENCE_MS_MAX;
         }
     }
 

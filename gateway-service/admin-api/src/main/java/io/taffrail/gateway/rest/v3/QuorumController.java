@@ -83,23 +83,40 @@ public final class QuorumController {
     }
 
     private Plan removal(int id) {
-        List<ClusterOperations.Voter> voters =
-                cluster.answer(cluster.operations().describeQuorum()).voters();
+        ClusterOperations.Quorum quorum = cluster.answer(cluster.operations().describeQuorum());
         ClusterOperations.Voter voter =
-                voters.stream()
+                quorum.voters().stream()
                         .filter(each -> each.id() == id)
                         .findFirst()
                         .orElseThrow(() ->
                                 Cluster.rejected(
                                         Rejection.VOTER_NOT_FOUND,
                                         "Controller " + id + " is not a voter."));
-        if (voters.size() == 1) {
+        requireMajorityWithout(quorum, id);
+        return Plan.of(
+                "remove_voter", "controller_id", id, "host", voter.host(), "port", voter.port());
+    }
+
+    /** For plans; the controller checks this again when it removes the voter. */
+    static void requireMajorityWithout(ClusterOperations.Quorum quorum, int id) {
+        List<ClusterOperations.Voter> others =
+                quorum.voters().stream().filter(each -> each.id() != id).toList();
+        List<Integer> down =
+                others.stream()
+                        .filter(each -> !quorum.isUp(each))
+                        .map(ClusterOperations.Voter::id)
+                        .toList();
+        if (others.isEmpty()) {
             throw Cluster.rejected(
                     Rejection.INVALID_REQUEST,
                     "Controller " + id + " is the last voter. Add another voter first.");
         }
-        return Plan.of(
-                "remove_voter", "controller_id", id, "host", voter.host(), "port", voter.port());
+        if (2 * down.size() >= others.size()) {
+            throw Cluster.rejected(
+                    Rejection.INVALID_REQUEST,
+                    "Without controller %d, the quorum would have no majority, because controllers %s are down. Start or remove them first."
+                            .formatted(id, down));
+        }
     }
 
     private static Voter resource(ClusterOperations.Voter voter, ClusterOperations.Quorum quorum) {

@@ -261,7 +261,7 @@ public final class StrayLogsController {
                                         .formatted(partition, RETRIES_MAX * RETRY_MS)));
     }
 
-    private static <T> Answer<T> retry(
+    static <T> Answer<T> retry(
             Supplier<CompletableFuture<Answer<T>>> request, Predicate<Rejection> isRetriable) {
         for (int retries = 0; ; retries++) {
             Answer<T> response = request.get().join();

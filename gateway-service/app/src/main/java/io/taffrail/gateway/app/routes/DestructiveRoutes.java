@@ -68,6 +68,9 @@ public final class DestructiveRoutes extends HttpFilter {
             POST   /v3/clusters/{cluster}/stray-logs:adopt
             POST   /v3/clusters/{cluster}/stray-logs:remove
             DELETE /v3/clusters/{cluster}/quorum/voters/{controller}
+            POST   /v3/clusters/{cluster}/rebalance
+            DELETE /v3/clusters/{cluster}/rebalance
+            POST   /v3/clusters/{cluster}/brokers/{broker}/decommission
             PATCH  /v3/clusters/{cluster}/topics/{topic}
             DELETE /v3/clusters/{cluster}/topics/{topic}
             POST   /v3/clusters/{cluster}/topics/-/configs:alter
@@ -184,7 +187,7 @@ public final class DestructiveRoutes extends HttpFilter {
     private static boolean ignoresBody(HttpServletRequest request) {
         return request.getMethod().equals("DELETE")
                 || (request.getMethod().equals("POST")
-                        && request.getRequestURI().endsWith("/drain"));
+                        && request.getRequestURI().matches(".*/(drain|decommission)"));
     }
 
     private static boolean hasBody(HttpServletRequest request) {

@@ -137,6 +137,12 @@ public final class RouteTable {
             GET    /v3/clusters/{cluster}/quorum                         DESCRIBE CLUSTER
             POST   /v3/clusters/{cluster}/quorum/voters                  ALTER CLUSTER
             DELETE /v3/clusters/{cluster}/quorum/voters/{controller}     ALTER CLUSTER
+            POST   /v3/clusters/{cluster}/members                        ALTER CLUSTER
+            GET    /v3/clusters/{cluster}/fault-tolerance                DESCRIBE CLUSTER
+            GET    /v3/clusters/{cluster}/rebalance                      DESCRIBE CLUSTER
+            POST   /v3/clusters/{cluster}/rebalance                      ALTER CLUSTER
+            DELETE /v3/clusters/{cluster}/rebalance                      ALTER CLUSTER
+            POST   /v3/clusters/{cluster}/brokers/{broker}/decommission  ALTER CLUSTER
 
             GET    /v3/clusters/{cluster}/topics                         listed DESCRIBE TOPIC
             POST   /v3/clusters/{cluster}/topics                         body CREATE TOPIC

@@ -126,6 +126,10 @@ class MultiNodePlansTest {
         assertThat(gateway.cluster().image().node(broker.at("/broker_id").asInt())).isNull();
 
         Supplier<String> quorum = () -> send("GET", CLUSTER + "/quorum", "").body();
+        // Controller 4 is down, so it must go first.
+        assertThat(send("DELETE", CLUSTER + "/quorum/voters/2?dry_run", "").body())
+                .contains("no majority");
+        send("DELETE", CLUSTER + "/quorum/voters/4", "");
         JsonNode voter = planAndApply("DELETE", CLUSTER + "/quorum/voters/2", "", quorum);
         assertThat(quorum.get())
                 .doesNotContain(voter.at("/host").asString())

@@ -27,6 +27,7 @@ public final class WireAdmin implements ClusterAdmin {
     private static final byte GROUP_RESOURCE = 32;
     private static final byte SET = 0;
     private static final byte DELETE = 1;
+    private static final byte APPEND = 2;
 
     private final ControllerCalls controller;
     private final ControllerCalls ofGateway;
@@ -149,7 +150,10 @@ public final class WireAdmin implements ClusterAdmin {
                             new IncrementalAlterConfigsRequestData.AlterableConfig()
                                     .setName(change.name())
                                     .setValue(change.value())
-                                    .setConfigOperation(change.value() == null ? DELETE : SET));
+                                    .setConfigOperation(
+                                            change.isAppended()
+                                                    ? APPEND
+                                                    : change.value() == null ? DELETE : SET));
         }
         var request = new IncrementalAlterConfigsRequestData().setValidateOnly(validateOnly);
         request.resources().add(altered);

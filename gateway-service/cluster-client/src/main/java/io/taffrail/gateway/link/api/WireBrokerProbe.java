@@ -2,6 +2,7 @@ package io.taffrail.gateway.link.api;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerProbe;
+import io.taffrail.gateway.link.BrokerProbe.Storage;
 import io.taffrail.gateway.link.BrokerSetting;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
@@ -28,9 +29,13 @@ import io.taffrail.protocol.wire.RefusedWritesRequest;
 import io.taffrail.protocol.wire.RefusedWritesResponse;
 import io.taffrail.protocol.wire.StrayLogsRequest;
 import io.taffrail.protocol.wire.StrayLogsResponse;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
+import org.apache.kafka.common.message.DescribeLogDirsRequestData;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.jspecify.annotations.Nullable;
 
 /** Asks a broker for its counters, on a connection of its own: a slow produce does not delay it. */
@@ -45,6 +50,7 @@ final class WireBrokerProbe implements BrokerProbe {
     // Removing a large log must not delay the counters.
     private static final int STRAYS_LANE = -4;
     private static final int STRAYS_TIMEOUT_MS = 25_000;
+    private static final int STORAGE_TIMEOUT_MS = 10_000;
 
     private final NodeRequests requests;
 
@@ -210,6 +216,50 @@ final class WireBrokerProbe implements BrokerProbe {
                         response == null
                                 ? Refusals.unreachable(failure, "broker " + brokerId)
                                 : DescribedConfigs.read(response, brokerId));
+    }
+
+    @Override
+    public CompletableFuture<Answer<Storage>> storage(int brokerId) {
+        NodeAddress address = addressOf(brokerId);
+        if (address == null) {
+            return notRegistered(brokerId);
+        }
+        return requests.send(
+                        address,
+                        STRAYS_LANE,
+                        new DescribeLogDirsRequestData().setTopics(null),
+                        STORAGE_TIMEOUT_MS,
+                        DescribeLogDirsResponseData.class)
+                .handle((response, failure) -> {
+                    if (response == null) {
+                        return Refusals.unreachable(failure, "broker " + brokerId);
+                    }
+                    return Refusals.isError(response.errorCode())
+                            ? Refusals.of(response.errorCode(), null, "broker " + brokerId)
+                            : Answer.of(storage(response));
+                });
+    }
+
+    private static Storage storage(DescribeLogDirsResponseData response) {
+        long totalBytes = 0;
+        long usableBytes = 0;
+        Map<TopicPartition, Long> logBytes = new HashMap<>();
+        for (var directory : response.results()) {
+            if (!Refusals.isError(directory.errorCode())) {
+                totalBytes += Math.max(0, directory.totalBytes());
+                usableBytes += Math.max(0, directory.usableBytes());
+                directory
+                        .topics()
+                        .forEach(topic ->
+                                topic.partitions()
+                                        .forEach(log ->
+                                                logBytes.put(
+                                                        new TopicPartition(
+                                                                topic.name(), log.partitionIndex()),
+                                                        log.partitionSize())));
+            }
+        }
+        return new Storage(totalBytes, usableBytes, logBytes);
     }
 
     private static <T> CompletableFuture<Answer<T>> notRegistered(int brokerId) {

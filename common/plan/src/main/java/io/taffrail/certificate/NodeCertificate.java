@@ -1,18 +1,25 @@
-package io.taffrail.cli.secure;
+package io.taffrail.certificate;
 
-import io.taffrail.cli.command.CommandFailure;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.Key;
+import java.security.KeyFactory;
 import java.security.KeyStore;
+import java.security.MessageDigest;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
@@ -22,7 +29,7 @@ import java.util.stream.Collectors;
  * @param authorityKey signs further nodes of the cluster
  * @param node the node's key, and behind it its certificate and the authority's
  */
-record NodeCertificate(String authority, String authorityKey, String node) {
+public record NodeCertificate(String authority, String authorityKey, String node) {
 
     private static final String STORE_PASSWORD = "TAFFRAIL_STORE_PASSWORD";
     private static final int AUTHORITY_DAYS = 3650;
@@ -36,10 +43,10 @@ record NodeCertificate(String authority, String authorityKey, String node) {
      * @param folder for a file that is deleted again
      * @param names by which clients reach the node
      */
-    static NodeCertificate make(Path folder, List<String> names)
+    public static NodeCertificate make(Path folder, List<String> names)
             throws IOException, InterruptedException {
         Path store = folder.resolve("keys.p12");
-        String password = Secrets.password();
+        String password = UUID.randomUUID().toString();
         keytool(
                 store,
                 password,
@@ -49,6 +56,61 @@ record NodeCertificate(String authority, String authorityKey, String node) {
                         "-validity", "" + AUTHORITY_DAYS,
                         "-ext", "bc:c=ca:true",
                         "-ext", "ku:c=keyCertSign,cRLSign"));
+        return signNode(store, password, names);
+    }
+
+    /** A certificate for another node, signed by an existing authority. */
+    public static NodeCertificate issue(
+            Path folder, List<String> names, String authority, String authorityKey)
+            throws IOException, InterruptedException {
+        Path store = folder.resolve("keys.p12");
+        String password = UUID.randomUUID().toString();
+        try (OutputStream out = Files.newOutputStream(store)) {
+            KeyStore keys = KeyStore.getInstance("PKCS12");
+            keys.load(null, null);
+            byte[] key =
+                    Base64.getMimeDecoder()
+                            .decode(authorityKey.replaceAll("-----[A-Z ]+-----", ""));
+            Certificate[] chain = {
+                CertificateFactory.getInstance("X.509")
+                        .generateCertificate(
+                                new ByteArrayInputStream(
+                                        authority.getBytes(StandardCharsets.US_ASCII)))
+            };
+            keys.setKeyEntry(
+                    "ca",
+                    KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key)),
+                    password.toCharArray(),
+                    chain);
+            keys.store(out, password.toCharArray());
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot read the cluster's CA: " + e.getMessage(), e);
+        }
+        return signNode(store, password, names);
+    }
+
+    /** The SHA-256 hash of a certificate, by which an invitation identifies a gateway. */
+    public static String fingerprint(Certificate certificate) {
+        try {
+            return Base64.getUrlEncoder()
+                    .withoutPadding()
+                    .encodeToString(
+                            MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("Cannot hash the certificate.", e);
+        }
+    }
+
+    public static boolean isAddress(String name) {
+        try {
+            return !InetAddress.ofLiteral(name).getHostAddress().isEmpty();
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private static NodeCertificate signNode(Path store, String password, List<String> names)
+            throws IOException, InterruptedException {
         keytool(
                 store,
                 password,
@@ -78,7 +140,7 @@ record NodeCertificate(String authority, String authorityKey, String node) {
 
     private static String alternativeNames(List<String> names) {
         return names.stream()
-                .map(name -> (HostNames.isAddress(name) ? "ip:" : "dns:") + name)
+                .map(name -> (isAddress(name) ? "ip:" : "dns:") + name)
                 .collect(Collectors.joining(","));
     }
 
@@ -96,7 +158,7 @@ record NodeCertificate(String authority, String authorityKey, String node) {
         process.getOutputStream().close();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
-            throw new CommandFailure("keytool failed to generate a certificate: " + said.strip());
+            throw new IOException("keytool failed to generate a certificate: " + said.strip());
         }
     }
 

@@ -1,0 +1,270 @@
+package io.taffrail.kernel.balance;
+
+import io.taffrail.kernel.balance.Layout.Host;
+import io.taffrail.kernel.balance.Layout.Item;
+import io.taffrail.kernel.balance.RebalancePlan.Broker;
+import io.taffrail.kernel.balance.RebalancePlan.Move;
+import io.taffrail.kernel.balance.RebalancePlan.Partition;
+import io.taffrail.kernel.balance.RebalancePlan.Use;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes replica moves. In order of priority, it creates the replicas that are missing or on
+ * leaving brokers, spreads each partition over racks, and evens out replica counts, bytes and
+ * preferred leaders. Every step strictly improves one of these without harming an earlier one, so
+ * planning ends, and its result needs no further plan.
+ */
+public final class RebalancePlanner {
+
+    /** Brokers are even if their bytes differ by at most this share of the average. */
+    public static final double TOLERANCE = 0.2;
+
+    /** A smaller difference is never worth copying data. */
+    public static final long TOLERANCE_BYTES_MIN = 100_000_000;
+
+    /** How many replicas of a broker are tried for a swap with one other broker. */
+    private static final int SWAP_CANDIDATES_MAX = 16;
+
+    private static final Comparator<Host> BY_LOAD =
+            Comparator.<Host>comparingInt(host -> host.count)
+                    .thenComparingLong(host -> host.bytes)
+                    .thenComparingInt(host -> host.id);
+    private static final Comparator<Host> BY_BYTES =
+            Comparator.<Host>comparingLong(host -> host.bytes).thenComparingInt(host -> host.id);
+
+    private final Layout layout;
+    private final List<Partition> unplaced = new ArrayList<>();
+    private final List<Item> placed = new ArrayList<>();
+    private double averageCount;
+    private double averageBytes;
+
+    private RebalancePlanner(List<Broker> brokers, List<Partition> partitions) {
+        this.layout = new Layout(brokers, partitions);
+    }
+
+    /** Creates the missing replicas, and balances the cluster. */
+    public static RebalancePlan balance(List<Broker> brokers, List<Partition> partitions) {
+        var planner = new RebalancePlanner(brokers, partitions);
+        planner.placeMissing();
+        planner.even();
+        planner.evenLeaders(planner.placed);
+        return planner.plan();
+    }
+
+    /** Only creates the missing replicas, and changes no other partition. */
+    public static RebalancePlan repair(List<Broker> brokers, List<Partition> partitions) {
+        var planner = new RebalancePlanner(brokers, partitions);
+        planner.placeMissing();
+        planner.evenLeaders(planner.placed.stream().filter(RebalancePlanner::isChanged).toList());
+        return planner.plan();
+    }
+
+    private void placeMissing() {
+        List<Item> largestFirst = new ArrayList<>(layout.items);
+        largestFirst.sort(Comparator.<Item>comparingLong(item -> -item.bytes));
+        for (Item item : largestFirst) {
+            List<Host> before = List.copyOf(item.hosts);
+            if (item.partition.isMovable() && place(item, before)) {
+                placed.add(item);
+            } else if (item.partition.isMovable()) {
+                layout.restore(item, before);
+                item.hosts.forEach(host -> host.movable.remove(item));
+                unplaced.add(item.partition);
+            }
+        }
+    }
+
+    private boolean place(Item item, List<Host> before) {
+        for (int i = 0; i < item.partition.replicationFactor(); i++) {
+            Host from = i < before.size() ? before.get(i) : null;
+            if (from == null || from.use == Use.LEAVING) {
+                Host to = destination(item, from);
+                if (to == null) {
+                    return false;
+                } else if (from == null) {
+                    layout.add(item, to);
+                } else {
+                    layout.move(item, from, to);
+                }
+            }
+        }
+        return true;
+    }
+
+    /** The least loaded broker with space in the least used racks, or null. */
+    private @Nullable Host destination(Item item, @Nullable Host from) {
+        int fewest = Integer.MAX_VALUE;
+        Host best = null;
+        for (Host host : layout.open) {
+            int inRack = 0;
+            for (Host other : item.hosts) {
+                inRack +=
+                        other != from && other.use != Use.LEAVING && other.rack == host.rack
+                                ? 1
+                                : 0;
+            }
+            if (inRack > fewest || item.hosts.contains(host)) {
+                continue;
+            }
+            if (inRack < fewest) {
+                fewest = inRack;
+                best = null;
+            }
+            if (item.fits(host) && (best == null || BY_LOAD.compare(host, best) < 0)) {
+                best = host;
+            }
+        }
+        return best;
+    }
+
+    private void even() {
+        boolean hasRacks = layout.open.stream().map(host -> host.rack).distinct().count() > 1;
+        boolean hasChanged = true;
+        while (hasChanged) {
+            hasChanged = hasRacks && spreadOverRacks();
+            averageCount = layout.open.stream().mapToInt(host -> host.count).average().orElse(0);
+            averageBytes = layout.open.stream().mapToLong(host -> host.bytes).average().orElse(0);
+            double tolerance = Math.max(TOLERANCE_BYTES_MIN, TOLERANCE * averageBytes);
+            hasChanged |= level(BY_LOAD, (from, to) -> from.count - to.count > 1, this::moveOne);
+            hasChanged |=
+                    level(BY_BYTES, (from, to) -> from.bytes - to.bytes > tolerance, this::swap);
+        }
+    }
+
+    private boolean spreadOverRacks() {
+        boolean hasChanged = false;
+        for (Item item : placed) {
+            for (Host from : item.hosts.stream().sorted(BY_LOAD.reversed()).toList()) {
+                int crowd = item.inRack(from.rack, from);
+                Host to = crowd > 0 && from.use == Use.OPEN ? destination(item, from) : null;
+                if (to != null && item.inRack(to.rack, from) < crowd) {
+                    layout.move(item, from, to);
+                    hasChanged = true;
+                }
+            }
+        }
+        return hasChanged;
+    }
+
+    /** Repeats a step between the most uneven brokers, until it fails for every uneven pair. */
+    private boolean level(
+            Comparator<Host> order,
+            BiPredicate<Host, Host> isUneven,
+            BiPredicate<Host, Host> step) {
+        List<Host> hosts = new ArrayList<>(layout.open);
+        Map<Host, Set<Host>> failed = new HashMap<>();
+        int steps = 0;
+        for (boolean hasStepped = true; hasStepped; steps += hasStepped ? 1 : 0) {
+            hosts.sort(order);
+            hasStepped = false;
+            for (int low = 0; low < hosts.size() && !hasStepped; low++) {
+                Host to = hosts.get(low);
+                Set<Host> tried = failed.computeIfAbsent(to, _ -> new HashSet<>());
+                for (int high = hosts.size() - 1;
+                        high > low && !hasStepped && isUneven.test(hosts.get(high), to);
+                        high--) {
+                    Host from = hosts.get(high);
+                    hasStepped = !tried.contains(from) && step.test(from, to);
+                    if (!hasStepped) {
+                        tried.add(from);
+                    }
+                }
+            }
+        }
+        return steps > 0;
+    }
+
+    /** Picks the size with which the source reaches the average count and bytes together. */
+    private boolean moveOne(Host from, Host to) {
+        double surplus = Math.max(1, Math.rint(from.count - averageCount));
+        double deficit = Math.max(1, Math.rint(averageCount - to.count));
+        double share =
+                Math.min(
+                        (from.bytes - averageBytes) / surplus,
+                        2 * (averageBytes - to.bytes) / deficit);
+        Item item = layout.nearest(from, to, (long) Math.max(0, share));
+        if (item != null) {
+            layout.move(item, from, to);
+        }
+        return item != null;
+    }
+
+    /**
+     * Exchanges a large replica for one of at most half its size, or for none if the counts allow
+     * it.
+     */
+    private boolean swap(Host from, Host to) {
+        long gap = from.bytes - to.bytes;
+        int candidates = 0;
+        for (Item large : layout.upTo(from, gap)) {
+            if (large.bytes == 0 || candidates == SWAP_CANDIDATES_MAX) {
+                return false;
+            }
+            if (!large.mayMove(from, to)) {
+                continue;
+            }
+            candidates++;
+            if (from.count > to.count && large.bytes <= gap * 3 / 4) {
+                layout.move(large, from, to);
+                return true;
+            }
+            Item small = layout.nearest(to, from, large.bytes - gap / 2);
+            if (small != null
+                    && small.bytes <= large.bytes / 2
+                    && large.bytes - small.bytes <= gap * 3 / 4) {
+                layout.move(large, from, to);
+                layout.move(small, to, from);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Changing the preferred leader copies nothing. */
+    private void evenLeaders(List<Item> items) {
+        layout.items.forEach(item -> item.hosts.getFirst().leaders++);
+        for (boolean hasChanged = true; hasChanged; ) {
+            hasChanged = false;
+            for (Item item : items) {
+                Host first = item.hosts.getFirst();
+                Host best =
+                        item.hosts.stream()
+                                .filter(host -> host.use == Use.OPEN)
+                                .min(Comparator.comparingInt(host -> host.leaders))
+                                .orElse(first);
+                if (first.leaders - best.leaders > 1) {
+                    Collections.swap(item.hosts, 0, item.hosts.indexOf(best));
+                    first.leaders--;
+                    best.leaders++;
+                    hasChanged = true;
+                }
+            }
+        }
+    }
+
+    private static List<Integer> target(Item item) {
+        return item.hosts.stream().map(host -> host.id).toList();
+    }
+
+    private static boolean isChanged(Item item) {
+        return !target(item).equals(item.partition.replicas());
+    }
+
+    private RebalancePlan plan() {
+        return new RebalancePlan(
+                layout.items.stream()
+                        .filter(RebalancePlanner::isChanged)
+                        .map(item -> new Move(item.partition, target(item)))
+                        .toList(),
+                List.copyOf(unplaced));
+    }
+}

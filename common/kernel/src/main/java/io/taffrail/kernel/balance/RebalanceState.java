@@ -1,0 +1,57 @@
+package io.taffrail.kernel.balance;
+
+import io.taffrail.kernel.config.RebalanceConfigs;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataImage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rebalance in progress. Its moves are ordinary reassignments.
+ *
+ * @param bytes to copy, as planned
+ * @param replicationFactor that the rebalance raises all topics to, or 0
+ * @param minInSync the cluster's {@code min.insync.replicas} afterwards, or 0 to leave it
+ * @param isSubmitted whether the controller has received all reassignments
+ */
+public record RebalanceState(
+        long startedMs,
+        int partitions,
+        long bytes,
+        int replicationFactor,
+        int minInSync,
+        boolean isSubmitted) {
+
+    private static final Pattern FORMAT =
+            Pattern.compile(
+                    "started=(\\d{1,18}) partitions=(\\d{1,9}) bytes=(\\d{1,18}) replicas=(\\d{1,4}) min-isr=(\\d{1,4}) submitted=(true|false)");
+
+    /** Null without a rebalance. An invalid value is a rebalance that only needs to be finished. */
+    public static @Nullable RebalanceState of(MetadataImage image) {
+        String value = image.configs(ConfigResource.ALL_BROKERS).get(RebalanceConfigs.STATE);
+        if (value == null) {
+            return null;
+        }
+        Matcher fields = FORMAT.matcher(value);
+        return fields.matches()
+                ? new RebalanceState(
+                        Long.parseLong(fields.group(1)),
+                        Integer.parseInt(fields.group(2)),
+                        Long.parseLong(fields.group(3)),
+                        Integer.parseInt(fields.group(4)),
+                        Integer.parseInt(fields.group(5)),
+                        Boolean.parseBoolean(fields.group(6)))
+                : new RebalanceState(0, 0, 0, 0, 0, true);
+    }
+
+    public RebalanceState submitted() {
+        return new RebalanceState(startedMs, partitions, bytes, replicationFactor, minInSync, true);
+    }
+
+    /** The value of {@link RebalanceConfigs#STATE}. */
+    public String encode() {
+        return "started=%s partitions=%s bytes=%s replicas=%s min-isr=%s submitted=%s"
+                .formatted(startedMs, partitions, bytes, replicationFactor, minInSync, isSubmitted);
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Plans replica moves, and reads the state of a rebalance and of the joined nodes. Pure; owned by
+ * no thread.
+ */
+@NullMarked
+package io.taffrail.kernel.balance;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,115 @@
+package io.taffrail.controller.balance;
+
+import io.taffrail.controller.command.CommandReply;
+import io.taffrail.controller.command.CommandReply.Accepted;
+import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.ControllerCommand;
+import io.taffrail.controller.command.ControllerCommand.UnregisterNode;
+import io.taffrail.controller.decide.RebalanceRules;
+import io.taffrail.controller.quorum.MetadataLog;
+import io.taffrail.controller.quorum.QuorumStatus;
+import io.taffrail.controller.quorum.VoterChange;
+import io.taffrail.kernel.balance.JoinedNode;
+import io.taffrail.kernel.balance.RebalanceState;
+import io.taffrail.kernel.metadata.MetadataEntry;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.runtime.Loop;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Applies {@link RebalanceRules} while this controller leads, one step at a time. */
+public final class RebalanceWatch implements MetadataLog.Listener {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RebalanceWatch.class);
+    private static final String PRINCIPAL = "Controller";
+    private static final long INTERVAL_MS = 500;
+    private static final long RETRY_MS = 5_000;
+
+    /** After this time, the gateway that was submitting the reassignments counts as failed. */
+    private static final long SUBMISSION_MS_MAX = 60_000;
+
+    private final MetadataLog log;
+    private final Loop loop;
+
+    // Owned by the loop.
+    private int term;
+    private long submittingMs;
+
+    public RebalanceWatch(MetadataLog log, Loop loop) {
+        this.log = log;
+        this.loop = loop;
+    }
+
+    @Override
+    public void onApplied(MetadataEntry entry, MetadataImage before, MetadataImage after) {}
+
+    @Override
+    public void onSnapshot(MetadataImage image) {}
+
+    @Override
+    public void onLeadership(boolean isLeader) {
+        loop.execute(() -> {
+            term++;
+            submittingMs = 0;
+            if (isLeader) {
+                checkAfter(INTERVAL_MS, term);
+            }
+        });
+    }
+
+    private void checkAfter(long delayMs, int ofTerm) {
+        loop.schedule(
+                delayMs,
+                () -> {
+                    if (ofTerm == term) {
+                        step().whenComplete(
+                                        (reply, _) -> loop.execute(() -> onReply(reply, ofTerm)));
+                    }
+                });
+    }
+
+    private void onReply(@Nullable CommandReply reply, int ofTerm) {
+        if (reply instanceof Refused refused) {
+            LOG.warn(
+                    "cannot finish a rebalance or a decommission yet: {}",
+                    refused.rejected().message());
+        }
+        checkAfter(reply instanceof Refused ? RETRY_MS : INTERVAL_MS, ofTerm);
+    }
+
+    private CompletableFuture<CommandReply> step() {
+        MetadataImage image = log.image();
+        RebalanceState state = RebalanceState.of(image);
+        submittingMs = state == null || state.isSubmitted() ? 0 : submittingMs + INTERVAL_MS;
+        CompletableFuture<CommandReply> last = CompletableFuture.completedFuture(new Accepted());
+        if (state == null) {
+            return RebalanceRules.unregistration(image).map(this::remove).orElse(last);
+        }
+        if (state.isSubmitted() || submittingMs > SUBMISSION_MS_MAX) {
+            for (ControllerCommand command : RebalanceRules.finish(image, state)) {
+                last =
+                        last.thenCompose(reply ->
+                                reply instanceof Refused
+                                        ? CompletableFuture.completedFuture(reply)
+                                        : log.propose(command, PRINCIPAL));
+            }
+        }
+        return last;
+    }
+
+    /**
+     * An unregistered broker's process exits, so a controller in it must leave the quorum first.
+     */
+    private CompletableFuture<CommandReply> remove(UnregisterNode command) {
+        for (QuorumStatus.Voter voter : log.quorum().voters()) {
+            if (JoinedNode.brokerAt(log.image(), voter.host(), voter.port())
+                    .equals(Optional.of(command.nodeId()))) {
+                return log.changeVoters(new VoterChange.Remove(voter.id()), PRINCIPAL);
+            }
+        }
+        return log.propose(command, PRINCIPAL);
+    }
+}

@@ -1,0 +1,141 @@
+package io.taffrail.controller.decide;
+
+import io.taffrail.controller.command.ControllerCommand;
+import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
+import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
+import io.taffrail.controller.command.ControllerCommand.ElectLeaders;
+import io.taffrail.controller.command.ControllerCommand.PartitionName;
+import io.taffrail.controller.command.ControllerCommand.RegisterNode;
+import io.taffrail.controller.command.ControllerCommand.UnregisterNode;
+import io.taffrail.kernel.balance.JoinedNode;
+import io.taffrail.kernel.balance.RebalanceState;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.RebalanceConfigs;
+import io.taffrail.kernel.config.TopicConfigs;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataEvent;
+import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeRole;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.StateTopics;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finishes rebalances and decommissions with ordinary commands. All state is in the metadata, so
+ * any leader can.
+ */
+public final class RebalanceRules {
+
+    private static final int SAFE_REPLICAS = 3;
+    private static final int SAFE_IN_SYNC = 2;
+
+    private RebalanceRules() {}
+
+    /** The commands that finish the rebalance, in order; empty while replicas are moving. */
+    public static List<ControllerCommand> finish(MetadataImage image, RebalanceState state) {
+        if (partitions(image).anyMatch(PartitionImage::isReassigning)) {
+            return List.of();
+        }
+        var commands = new ArrayList<ControllerCommand>();
+        List<PartitionName> elections = LeaderBalance.due(image, 0);
+        if (!elections.isEmpty()) {
+            commands.add(new ElectLeaders(false, elections));
+        }
+        if (elections.size() == LeaderBalance.ELECTIONS_MAX) {
+            return commands;
+        }
+        if (state.replicationFactor() >= SAFE_REPLICAS) {
+            EffectiveConfigs configs = EffectiveConfigs.ofCluster(image);
+            StateTopics.names().stream()
+                    .sorted()
+                    .filter(name ->
+                            image.topic(name) != null
+                                    && configs.topicInt(name, TopicConfigs.MIN_INSYNC_REPLICAS)
+                                            < SAFE_IN_SYNC)
+                    .forEach(name ->
+                            commands.add(
+                                    new AlterConfigs(
+                                            ConfigResource.topic(name),
+                                            List.of(minInSync(SAFE_IN_SYNC)),
+                                            false)));
+        }
+        var edits = new ArrayList<ConfigEdit>();
+        if (state.minInSync() > 0) {
+            edits.add(minInSync(state.minInSync()));
+        }
+        edits.add(new ConfigEdit(RebalanceConfigs.STATE, ConfigEdit.Operation.DELETE, null));
+        commands.add(new AlterConfigs(ConfigResource.ALL_BROKERS, edits, false));
+        return commands;
+    }
+
+    private static ConfigEdit minInSync(int replicas) {
+        return new ConfigEdit(
+                TopicConfigs.MIN_INSYNC_REPLICAS,
+                ConfigEdit.Operation.SET,
+                Integer.toString(replicas));
+    }
+
+    /** A decommissioned broker without replicas, or its gateway once the process has exited. */
+    public static Optional<UnregisterNode> unregistration(MetadataImage image) {
+        return RebalanceConfigs.leaving(image).stream()
+                .filter(node ->
+                        node.role() == NodeRole.BROKER
+                                ? partitions(image).noneMatch(each -> each.hasReplica(node.id()))
+                                : node.fenced() && JoinedNode.sibling(image, node).isEmpty())
+                .map(node -> new UnregisterNode(node.id()))
+                .findFirst();
+    }
+
+    /** Whether the registration is that of a broker that has left, on the same disks. */
+    static boolean isOfDecommissioned(MetadataImage image, RegisterNode command) {
+        String directories =
+                image.configs(ConfigResource.broker(command.nodeId()))
+                        .getOrDefault(RebalanceConfigs.DECOMMISSION, "");
+        return image.node(command.nodeId()) == null
+                && command.logDirectories().stream()
+                        .anyMatch(id -> directories.contains(id.toString()));
+    }
+
+    /** A new broker does not inherit the settings of a decommissioned one with its id. */
+    static List<MetadataEvent> whenRegistered(MetadataImage image, int nodeId) {
+        if (image.node(nodeId) != null
+                || NodeRole.of(nodeId) != NodeRole.BROKER
+                || !RebalanceConfigs.isDecommissioned(image, nodeId)) {
+            return List.of();
+        }
+        var resource = ConfigResource.broker(nodeId);
+        return image.configs(resource).keySet().stream()
+                .<MetadataEvent>map(key -> new ConfigChanged(resource, key, null))
+                .toList();
+    }
+
+    static boolean needLevel(AlterConfigs command) {
+        return command.resource().type() == ConfigResource.Type.BROKER
+                && command.edits().stream()
+                        .anyMatch(edit ->
+                                edit.operation() != ConfigEdit.Operation.DELETE
+                                        && RebalanceConfigs.NAMES.contains(edit.key()));
+    }
+
+    /** Removes the settings that lower levels reject. */
+    static List<MetadataEvent> withdrawn(MetadataImage image) {
+        var events = new ArrayList<MetadataEvent>();
+        for (ConfigResource resource : image.configuredResources()) {
+            for (String key : image.configs(resource).keySet()) {
+                if (resource.type() == ConfigResource.Type.BROKER
+                        && RebalanceConfigs.NAMES.contains(key)) {
+                    events.add(new ConfigChanged(resource, key, null));
+                }
+            }
+        }
+        return events;
+    }
+
+    private static Stream<PartitionImage> partitions(MetadataImage image) {
+        return image.topics().stream().flatMap(topic -> topic.partitions().stream());
+    }
+}

@@ -1,0 +1,240 @@
+package io.taffrail.gateway.rest.v3;
+
+import io.swagger.v3.oas.annotations.tags.Tag;
+import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
+import io.taffrail.gateway.link.ClusterOperations.Quorum;
+import io.taffrail.gateway.link.ClusterOperations.Voter;
+import io.taffrail.gateway.rest.v3.RebalanceResources.Admission;
+import io.taffrail.gateway.rest.v3.RebalanceResources.JoinRequest;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.Principal;
+import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.balance.JoinedNode;
+import io.taffrail.kernel.config.RebalanceConfigs;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.metadata.NodeRole;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.CacheControl;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * The cluster's side of `taffrail up --join`: assigns ids, and hands over what a node needs to
+ * authenticate.
+ */
+@RestController
+@RequestMapping(path = "/v3/clusters/{cluster}/members", produces = "application/json")
+@Tag(name = "controllers (v3)")
+public final class MembersController {
+
+    private static final List<String> SECURITY_FILES =
+            List.of(
+                    "security/ca.pem",
+                    "security/ca.key",
+                    "security/node.secret",
+                    "security/first-users",
+                    "security.properties");
+    private static final Pattern HOST = Pattern.compile("[\\w.-]{1,253}|\\[[0-9a-fA-F:.]+]");
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\..*|\\[::1]");
+    private static final int PORT_MAX = 65_535;
+
+    private final Cluster cluster;
+    private final boolean isJoinable;
+    private final @Nullable Path nodeSecretFile;
+
+    /**
+     * @param isJoinable whether this process was started with {@code --cluster} or {@code --join}
+     */
+    public MembersController(Cluster cluster, boolean isJoinable, @Nullable Path nodeSecretFile) {
+        this.cluster = cluster;
+        this.isJoinable = isJoinable;
+        this.nodeSecretFile = nodeSecretFile;
+    }
+
+    /** Reserves ids for a node. The node then registers and adds itself to the quorum. */
+    @PostMapping
+    ResponseEntity<Admission> join(
+            HttpServletRequest request,
+            @PathVariable("cluster") String clusterId,
+            @RequestBody JoinRequest joining)
+            throws IOException {
+        MetadataImage image = cluster.image(clusterId);
+        String host = joining.host();
+        Integer port = joining.port();
+        if (host == null
+                || port == null
+                || !HOST.matcher(host).matches()
+                || port < 2
+                || port > PORT_MAX) {
+            throw Cluster.invalid(
+                    "The fields host and port must be the address of the new controller's quorum listener, but are %s and %s."
+                            .formatted(host, port));
+        }
+        if (!isJoinable) {
+            throw Cluster.invalid(
+                    "This node does not accept other nodes. Restart it with `taffrail up --cluster`. In a cluster of separate services, use `taffrail controller add`.");
+        }
+        Rebalances.requireLevel(image);
+        cluster.require(Operation.ALTER_CONFIGS, ResourceKind.CLUSTER, ResourceKind.CLUSTER_NAME);
+        Quorum quorum = cluster.answer(cluster.operations().describeQuorum());
+        Voter first = quorum.voters().getFirst();
+        if (LOOPBACK.matcher(host).matches()
+                != LOOPBACK.matcher(String.valueOf(first.host())).matches()) {
+            throw Cluster.invalid(
+                    "The nodes at %s and %s cannot reach each other, because only one address is a loopback address. Start both with --host and --advertise."
+                            .formatted(host, first.host()));
+        }
+        Map<String, String> files = files(request);
+        var peers =
+                new ArrayList<>(
+                        quorum.voters().stream()
+                                .map(each -> each.id() + "@" + each.host() + ":" + each.port())
+                                .toList());
+        Optional<Voter> lost =
+                quorum.voters().stream()
+                        .filter(each -> host.equals(each.host()) && port.equals(each.port()))
+                        .findFirst();
+        if (lost.isPresent()) {
+            int broker = replacedBroker(image, quorum, lost.get());
+            int gateway =
+                    Optional.ofNullable(image.node(broker))
+                            .flatMap(node -> JoinedNode.sibling(image, node))
+                            .map(NodeImage::id)
+                            .orElse(NodeRole.FIRST_GATEWAY_ID + broker);
+            return response(
+                    new Admission(
+                            "KafkaMember",
+                            clusterId,
+                            lost.get().id(),
+                            broker,
+                            gateway,
+                            true,
+                            peers,
+                            files));
+        }
+        if (quorum.voters().size() == 1
+                && JoinedNode.brokerAt(image, first.host(), first.port()).isEmpty()) {
+            image.nodes().stream()
+                    .filter(node ->
+                            node.role() == NodeRole.BROKER
+                                    && JoinedNode.sibling(image, node).isPresent())
+                    .findFirst()
+                    .ifPresent(founder ->
+                            append(
+                                    new JoinedNode(
+                                            founder.id(),
+                                            String.valueOf(first.host()),
+                                            Objects.requireNonNull(first.port()))));
+        }
+        int id = reserve(quorum, host, port);
+        peers.add(id + "@" + host + ":" + port);
+        return response(
+                new Admission(
+                        "KafkaMember",
+                        clusterId,
+                        id,
+                        id,
+                        NodeRole.FIRST_GATEWAY_ID + id,
+                        false,
+                        peers,
+                        files));
+    }
+
+    private static ResponseEntity<Admission> response(Admission admission) {
+        return ResponseEntity.ok().cacheControl(CacheControl.noStore()).body(admission);
+    }
+
+    private static int replacedBroker(MetadataImage image, Quorum quorum, Voter voter) {
+        if (quorum.isUp(voter)) {
+            throw Cluster.invalid(
+                    "Controller %d is running at %s:%d. Give this node its own --advertise or --controller-port."
+                            .formatted(voter.id(), voter.host(), voter.port()));
+        }
+        return JoinedNode.brokerAt(image, voter.host(), voter.port()).orElse(voter.id());
+    }
+
+    /** Of nodes that choose the same id at the same time, the first in the list keeps it. */
+    private int reserve(Quorum quorum, String host, int port) {
+        while (true) {
+            MetadataImage image = cluster.image();
+            int id =
+                    1
+                            + Stream.of(
+                                            quorum.voters().stream().map(Voter::id),
+                                            image.nodes().stream()
+                                                    .map(node ->
+                                                            node.id() % NodeRole.FIRST_GATEWAY_ID),
+                                            JoinedNode.all(image).stream()
+                                                    .map(JoinedNode::brokerId))
+                                    .flatMap(ids -> ids)
+                                    .max(Integer::compare)
+                                    .orElse(0);
+            if (id >= NodeRole.FIRST_GATEWAY_ID) {
+                throw Cluster.invalid(
+                        "The next node id would be %d, but broker ids end at 999. Add separate brokers with unused ids instead."
+                                .formatted(id));
+            }
+            var member = new JoinedNode(id, host, port);
+            append(member);
+            if (JoinedNode.all(cluster.image()).stream()
+                    .filter(each -> each.brokerId() == id)
+                    .findFirst()
+                    .equals(Optional.of(member))) {
+                return id;
+            }
+        }
+    }
+
+    private void append(JoinedNode member) {
+        cluster.carryOut(
+                cluster.admin()
+                        .alterConfigs(
+                                ConfigResource.ALL_BROKERS,
+                                List.of(
+                                        new ConfigChange(
+                                                RebalanceConfigs.MEMBERS, member.encode(), true))),
+                image -> JoinedNode.all(image).contains(member));
+    }
+
+    /** Empty if the cluster is open, or has certificates from elsewhere. */
+    private Map<String, String> files(HttpServletRequest request) throws IOException {
+        var files = new TreeMap<String, String>();
+        Path data =
+                nodeSecretFile == null
+                        ? null
+                        : nodeSecretFile.toAbsolutePath().resolveSibling("..").normalize();
+        if (data == null || !SECURITY_FILES.stream().map(data::resolve).allMatch(Files::exists)) {
+            return files;
+        }
+        if (!request.isSecure()
+                || request.getHeader("Authorization") == null
+                || cluster.caller().caller().principal().equals(Principal.ANONYMOUS)) {
+            throw Cluster.rejected(
+                    Rejection.CLUSTER_AUTHORIZATION_FAILED,
+                    "Joining this cluster requires HTTPS and an invitation. Run `taffrail cluster invite`.");
+        }
+        for (String name : SECURITY_FILES) {
+            files.put(name, Files.readString(data.resolve(name)));
+        }
+        return files;
+    }
+}

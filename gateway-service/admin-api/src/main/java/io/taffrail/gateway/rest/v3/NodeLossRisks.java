@@ -1,0 +1,112 @@
+package io.taffrail.gateway.rest.v3;
+
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.ClusterOperations;
+import io.taffrail.gateway.rest.v3.RebalanceResources.Risk;
+import io.taffrail.kernel.balance.JoinedNode;
+import io.taffrail.kernel.config.BrokerConfigs;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.TopicConfigs;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.TopicImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What the loss of any one node would break, and how to prevent it. Pure. */
+final class NodeLossRisks {
+
+    private static final int SAFE_COUNT = 3;
+
+    private NodeLossRisks() {}
+
+    /** In the order in which to apply the remedies. */
+    static List<Risk> of(MetadataImage image, Answer<ClusterOperations.Quorum> quorum) {
+        boolean hasAllRoles =
+                image.brokers().stream()
+                        .anyMatch(node -> JoinedNode.sibling(image, node).isPresent());
+        var risks = new ArrayList<Risk>();
+        quorum.accept(
+                known -> controllers(known, hasAllRoles).ifPresent(risks::add),
+                _ ->
+                        risks.add(
+                                new Risk(
+                                        "no active controller is responding",
+                                        "start a majority of the controllers")));
+        if (!hasAllRoles && image.gateways().size() == 1) {
+            risks.add(new Risk("only 1 gateway is up", "start another with `taffrail gateway`"));
+        }
+        replicas(image, risks);
+        return risks;
+    }
+
+    private static Optional<Risk> controllers(
+            ClusterOperations.Quorum quorum, boolean hasAllRoles) {
+        int voters = quorum.voters().size();
+        List<Integer> down =
+                quorum.voters().stream()
+                        .filter(each -> !quorum.isUp(each))
+                        .map(ClusterOperations.Voter::id)
+                        .toList();
+        if (voters < SAFE_COUNT) {
+            String join =
+                    "run `taffrail up --join ADDRESS` on "
+                            + (voters == 1 ? "two more machines" : "one more machine");
+            return Optional.of(
+                    new Risk(
+                            "the quorum has %d of the 3 controllers that it needs"
+                                    .formatted(voters),
+                            !hasAllRoles
+                                    ? "add controllers with `taffrail controller add`"
+                                    : quorum.voters().getFirst().host() == null
+                                            ? "restart with `taffrail up --cluster`, then " + join
+                                            : join));
+        }
+        return voters - down.size() - 1 > voters / 2
+                ? Optional.empty()
+                : Optional.of(
+                        new Risk(
+                                "controllers %s are down".formatted(down),
+                                "start or replace them"));
+    }
+
+    private static void replicas(MetadataImage image, List<Risk> risks) {
+        EffectiveConfigs configs = EffectiveConfigs.ofCluster(image);
+        int few = 0;
+        int behind = 0;
+        int factor = SAFE_COUNT;
+        for (TopicImage topic : image.topics()) {
+            int minInSync = configs.topicInt(topic.name(), TopicConfigs.MIN_INSYNC_REPLICAS);
+            for (PartitionImage partition : topic.partitions()) {
+                if (partition.targetReplicas().size() <= minInSync) {
+                    few++;
+                    factor = Math.max(factor, minInSync + 1);
+                } else if (partition.isr().size() <= minInSync) {
+                    behind++;
+                }
+            }
+        }
+        String remedy =
+                (image.brokers().size() < factor ? "with " + factor + " brokers, run" : "run")
+                        + " `taffrail cluster rebalance --replication-factor "
+                        + factor
+                        + " --min-insync-replicas 2`";
+        if (few > 0) {
+            risks.add(new Risk(partitions(few) + " no spare replica", remedy));
+        } else if (configs.brokerInt(BrokerConfigs.DEFAULT_REPLICATION_FACTOR)
+                <= configs.brokerInt(TopicConfigs.MIN_INSYNC_REPLICAS)) {
+            risks.add(new Risk("new topics get no spare replica", remedy));
+        }
+        if (behind > 0) {
+            risks.add(
+                    new Risk(
+                            partitions(behind) + " no spare in-sync replica",
+                            "start the brokers that are down, and wait until they have caught up"));
+        }
+    }
+
+    private static String partitions(int count) {
+        return count == 1 ? "1 partition has" : count + " partitions have";
+    }
+}

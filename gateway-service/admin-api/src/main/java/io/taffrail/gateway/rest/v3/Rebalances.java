@@ -1,0 +1,282 @@
+package io.taffrail.gateway.rest.v3;
+
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.BrokerProbe;
+import io.taffrail.gateway.link.BrokerProbe.Storage;
+import io.taffrail.gateway.link.ClusterAdmin;
+import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
+import io.taffrail.gateway.link.ClusterMetadata;
+import io.taffrail.gateway.link.ClusterOperations;
+import io.taffrail.gateway.link.ClusterOperations.Move;
+import io.taffrail.gateway.link.ClusterOperations.Outcome;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.rest.v3.RebalanceResources.RebalanceProgress;
+import io.taffrail.gateway.rest.v3.RebalanceResources.RebalanceRequest;
+import io.taffrail.kernel.balance.RebalanceState;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.RebalanceConfigs;
+import io.taffrail.kernel.config.TopicConfigs;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.metadata.NodeRole;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans, starts, measures and cancels rebalances with one caller's permissions. The controller
+ * finishes them. Blocks.
+ */
+record Rebalances(
+        ClusterMetadata metadata,
+        ClusterAdmin admin,
+        ClusterOperations operations,
+        BrokerProbe brokers,
+        Clock clock) {
+
+    /** Keeps each command far below the limit of the metadata log. */
+    private static final int BATCH_PARTITIONS = 1_000;
+
+    private static final int VISIBLE_MS = 10_000;
+
+    /** A topic was deleted, or a move completed, after the plan was made. */
+    private static final Set<Rejection> OVERTAKEN =
+            Set.of(Rejection.UNKNOWN_TOPIC_OR_PARTITION, Rejection.NO_REASSIGNMENT_IN_PROGRESS);
+
+    static boolean isInProgress(MetadataImage image) {
+        return RebalanceState.of(image) != null || !moving(image).isEmpty();
+    }
+
+    private static List<TopicPartition> moving(MetadataImage image) {
+        return image.topics().stream()
+                .flatMap(topic ->
+                        topic.partitions().stream()
+                                .filter(PartitionImage::isReassigning)
+                                .map(each -> new TopicPartition(topic.name(), each.partition())))
+                .toList();
+    }
+
+    static void requireLevel(MetadataImage image) {
+        int level = image.featureLevel(RulesLevels.FEATURE);
+        if (level < RulesLevels.RESIZING) {
+            throw Cluster.rejected(
+                    Rejection.UNSUPPORTED_VERSION,
+                    "This operation requires %s level %d, but the cluster is at level %d. Run `taffrail cluster finalize-upgrade` first."
+                            .formatted(RulesLevels.FEATURE, RulesLevels.RESIZING, level));
+        }
+    }
+
+    RebalanceDraft draft(RebalanceRequest request, Set<Integer> leaving, boolean isRepair) {
+        MetadataImage image = metadata.image();
+        requireLevel(image);
+        if (isInProgress(image)) {
+            throw Cluster.rejected(
+                    Rejection.REASSIGNMENT_IN_PROGRESS,
+                    "A rebalance or reassignment is in progress. Wait for it, or run `taffrail cluster rebalance --cancel`.");
+        }
+        return new RebalanceDraft(
+                image, Cluster.given(Answer.all(storage(image))), request, leaving, isRepair);
+    }
+
+    private Map<Integer, Answer<Storage>> storage(MetadataImage image) {
+        var requests = new TreeMap<Integer, CompletableFuture<Answer<Storage>>>();
+        image.nodes().stream()
+                .filter(node -> node.role() == NodeRole.BROKER && !node.fenced())
+                .forEach(node -> requests.put(node.id(), brokers.storage(node.id())));
+        var responses = new TreeMap<Integer, Answer<Storage>>();
+        requests.forEach((id, request) -> responses.put(id, request.join()));
+        return responses;
+    }
+
+    /**
+     * The state comes first, because it turns on the throttle. Every prefix of these steps is safe.
+     */
+    void start(RebalanceDraft draft) {
+        var defaults = new TreeMap<>(draft.configs());
+        RebalanceRequest request = draft.request();
+        List<Move> moves =
+                draft.plan().moves().stream()
+                        .map(each ->
+                                new Move(
+                                        new TopicPartition(
+                                                each.partition().topic(),
+                                                each.partition().partition()),
+                                        each.target()))
+                        .toList();
+        int minInSync =
+                Integer.parseInt(
+                        Objects.requireNonNullElse(
+                                defaults.remove(TopicConfigs.MIN_INSYNC_REPLICAS), "0"));
+        int factor =
+                request.topics() == null
+                        ? Objects.requireNonNullElse(request.replicationFactor(), 0)
+                        : 0;
+        var state =
+                new RebalanceState(
+                        clock.nowMs(),
+                        moves.size(),
+                        draft.plan().bytes(),
+                        factor,
+                        minInSync,
+                        false);
+        var changes = new ArrayList<ConfigChange>();
+        defaults.forEach((name, value) -> changes.add(new ConfigChange(name, value)));
+        if (request.throttle() != null) {
+            changes.add(new ConfigChange(RebalanceConfigs.THROTTLE, request.throttle().toString()));
+        }
+        changes.add(new ConfigChange(RebalanceConfigs.STATE, state.encode()));
+        alter(ConfigResource.ALL_BROKERS, changes);
+        await(image -> RebalanceState.of(image) != null);
+        try {
+            reassign(moves);
+        } catch (ProblemException e) {
+            // The moves that were accepted go on, but min.insync.replicas must not rise.
+            set(
+                    ConfigResource.ALL_BROKERS,
+                    RebalanceConfigs.STATE,
+                    new RebalanceState(state.startedMs(), moves.size(), state.bytes(), 0, 0, true)
+                            .encode());
+            throw e;
+        }
+        set(ConfigResource.ALL_BROKERS, RebalanceConfigs.STATE, state.submitted().encode());
+    }
+
+    /** Whether {@link #cancel} would change anything. */
+    static boolean isCancellable(MetadataImage image) {
+        return isInProgress(image) || !leavingBrokers(image).isEmpty();
+    }
+
+    static List<Integer> leavingBrokers(MetadataImage image) {
+        return RebalanceConfigs.leaving(image).stream()
+                .filter(node -> node.role() == NodeRole.BROKER)
+                .map(NodeImage::id)
+                .toList();
+    }
+
+    /** Partitions that have completed their move keep their new replicas. */
+    void cancel() {
+        for (NodeImage node : RebalanceConfigs.leaving(metadata.image())) {
+            set(ConfigResource.broker(node.id()), RebalanceConfigs.DECOMMISSION, null);
+        }
+        set(ConfigResource.ALL_BROKERS, RebalanceConfigs.STATE, null);
+        await(image -> RebalanceState.of(image) == null);
+        reassign(moving(metadata.image()).stream().map(each -> new Move(each, null)).toList());
+        await(image -> !isInProgress(image));
+    }
+
+    void set(ConfigResource resource, String name, @Nullable String value) {
+        alter(resource, List.of(new ConfigChange(name, value)));
+    }
+
+    /** All changes here are idempotent, so they are retried across a controller failover. */
+    void alter(ConfigResource resource, List<ConfigChange> changes) {
+        Cluster.given(
+                StrayLogsController.retry(
+                        () -> admin.alterConfigs(resource, changes), Rejection::isRetriable));
+    }
+
+    void await(Predicate<MetadataImage> isVisible) {
+        if (!metadata.await(isVisible, VISIBLE_MS).join()) {
+            throw Cluster.rejected(
+                    Rejection.REQUEST_TIMED_OUT,
+                    "The change did not reach this gateway within %d ms. Check `taffrail cluster rebalance --status`."
+                            .formatted(VISIBLE_MS));
+        }
+    }
+
+    private void reassign(List<Move> moves) {
+        var rejections = new ArrayList<Rejected>();
+        for (int from = 0; from < moves.size(); from += BATCH_PARTITIONS) {
+            List<Move> batch = moves.subList(from, Math.min(moves.size(), from + BATCH_PARTITIONS));
+            Cluster.given(
+                            StrayLogsController.retry(
+                                    () -> operations.reassign(batch, true), Rejection::isRetriable))
+                    .stream()
+                    .map(Outcome::refused)
+                    .filter(Objects::nonNull)
+                    .filter(each -> !OVERTAKEN.contains(each.reason()))
+                    .forEach(rejections::add);
+        }
+        if (!rejections.isEmpty()) {
+            throw Cluster.rejected(
+                    rejections.getFirst().reason(),
+                    "The controller rejected %d of %d partitions and accepted the others: %s"
+                            .formatted(
+                                    rejections.size(),
+                                    moves.size(),
+                                    rejections.getFirst().message()));
+        }
+    }
+
+    RebalanceProgress progress() {
+        MetadataImage image = metadata.image();
+        RebalanceState state = RebalanceState.of(image);
+        int remaining = moving(image).size();
+        var storage = new HashMap<Integer, Storage>();
+        if (remaining > 0) {
+            storage(image)
+                    .forEach((id, response) ->
+                            response.accept(known -> storage.put(id, known), _ -> {}));
+        }
+        var traffic = new CopyTraffic();
+        var down = new TreeSet<Integer>();
+        boolean isKnown = true;
+        for (TopicImage topic : image.topics()) {
+            for (PartitionImage each : topic.partitions()) {
+                for (int id : each.isReassigning() ? each.targetReplicas() : List.<Integer>of()) {
+                    NodeImage node = image.node(id);
+                    if (node == null || node.fenced()) {
+                        down.add(id);
+                    }
+                    if (!each.isr().contains(id)) {
+                        isKnown &= storage.containsKey(each.leader()) && storage.containsKey(id);
+                        traffic.add(
+                                each.leader(),
+                                id,
+                                Math.max(
+                                        0,
+                                        RebalanceDraft.bytes(storage, each.leader(), topic, each)
+                                                - RebalanceDraft.bytes(storage, id, topic, each)));
+                    }
+                }
+            }
+        }
+        long throttle = EffectiveConfigs.ofCluster(image).brokerLong(RebalanceConfigs.THROTTLE);
+        return new RebalanceProgress(
+                "KafkaRebalance",
+                state != null || remaining > 0,
+                state == null ? 0 : state.partitions(),
+                remaining,
+                state == null ? 0 : state.bytes(),
+                isKnown ? traffic.bytes() : null,
+                isKnown && state != null ? seconds(state, traffic, throttle) : null,
+                throttle,
+                List.copyOf(down),
+                leavingBrokers(image));
+    }
+
+    /** By the throttle, or by the rate so far if that is lower. */
+    private long seconds(RebalanceState state, CopyTraffic remaining, long throttle) {
+        long copied = state.bytes() - remaining.bytes();
+        double elapsedS = Math.max(0, clock.nowMs() - state.startedMs()) / 1e3;
+        return Math.max(
+                remaining.seconds(throttle),
+                copied <= 0 ? 0 : (long) (elapsedS * remaining.bytes() / copied));
+    }
+}

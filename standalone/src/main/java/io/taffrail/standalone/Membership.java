@@ -1,0 +1,348 @@
+package io.taffrail.standalone;
+
+import io.taffrail.certificate.NodeCertificate;
+import io.taffrail.controller.app.ControllerProperties;
+import io.taffrail.controller.app.JoinedControllers;
+import io.taffrail.controller.quorum.QuorumConfig;
+import io.taffrail.service.settings.Given;
+import io.taffrail.service.settings.Service;
+import io.taffrail.service.settings.StartSettings;
+import io.taffrail.text.PropertiesText;
+import io.taffrail.text.TextFile;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.SimpleCommandLinePropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Makes a node part of a cluster of several, before its services start: {@code --cluster}, {@code
+ * --join} and later restarts.
+ */
+final class Membership {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
+    private static final int DEFAULT_PORT = 9093;
+    private static final int PORT_MAX = 65_534;
+    private static final int CONNECT_MS = 3_000;
+
+    private final UpCommand command;
+    private final Map<String, String> variables;
+    private Path data = Path.of("data");
+    private @Nullable MemberFile member;
+    private boolean isJoining;
+
+    Membership(UpCommand command, Map<String, String> variables) {
+        this.command = command;
+        this.variables = variables;
+    }
+
+    /** Joins if necessary, and returns the settings to start with. */
+    StartSettings settings() {
+        StartSettings given =
+                StartSettings.read(Service.ALL, command.settings(), variables, command.file());
+        data = given.dataDirectory();
+        MemberFile known = MemberFile.read(data);
+        if (known == null && command.membership().isEmpty()) {
+            return given;
+        }
+        StandardEnvironment environment = environment(given);
+        UpPlaces places = UpPlaces.conclude(environment);
+        MemberFile now;
+        try {
+            now = prepare(known, places, environment);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "cannot prepare %s for the cluster: %s".formatted(data, e), e);
+        }
+        member = now;
+        var settings = new ArrayList<>(command.settings());
+        Map.of(
+                        "controller.joinable", true,
+                        "controller.node-id", now.controllerId(),
+                        "controller.peers", String.join(",", now.peers()),
+                        "controller.host", places.kafkaHost(),
+                        "controller.kafka-port", now.port(),
+                        "broker.node-id", now.brokerId(),
+                        "gateway.node-id", now.gatewayId())
+                .forEach((name, value) ->
+                        settings.add(
+                                new Given(
+                                        "taffrail." + name,
+                                        value.toString(),
+                                        MemberFile.path(data).toString())));
+        // Read again, because joining may have added the security settings.
+        return StartSettings.read(Service.ALL, settings, variables, command.file());
+    }
+
+    /** Whether readiness depends on other nodes, which may start much later. */
+    boolean hasPeers() {
+        return member != null && member.peers().size() > 1;
+    }
+
+    /** Keeps the file up to date. After a join, waits until this node votes. */
+    void follow(JoinedControllers controllers) {
+        if (member != null) {
+            controllers.listen(
+                    peers -> save(peers.stream().map(QuorumConfig.Peer::encode).toList()));
+        }
+        if (isJoining) {
+            controllers.admitted().join();
+        }
+    }
+
+    private void save(List<String> peers) {
+        MemberFile before = Objects.requireNonNull(member);
+        try {
+            if (!peers.equals(before.peers())) {
+                before.with(peers).write(data);
+                member = before.with(peers);
+            }
+        } catch (IOException e) {
+            LOG.warn(
+                    "cannot record the controllers {} in {}: {}",
+                    peers,
+                    MemberFile.path(data),
+                    e.toString());
+        }
+    }
+
+    private static StandardEnvironment environment(StartSettings settings) {
+        var environment = new StandardEnvironment();
+        var sources = environment.getPropertySources();
+        sources.addFirst(
+                new SimpleCommandLinePropertySource(settings.asArguments().toArray(String[]::new)));
+        settings.sources().forEach(sources::addLast);
+        sources.addLast(new MapPropertySource("defaults", UpOptions.DEFAULT.asDefaults()));
+        return environment;
+    }
+
+    private MemberFile prepare(@Nullable MemberFile known, UpPlaces places, Environment environment)
+            throws IOException {
+        String join = command.membership().get(UpCommand.JOIN);
+        if (known == null && join == null && !command.membership().containsKey(UpCommand.CLUSTER)) {
+            throw new IllegalArgumentException("--controller-port requires --cluster or --join");
+        }
+        String advertised = places.advertisedHost();
+        if (!places.kafkaHost().equals(UpPlaces.reachable(places.kafkaHost()))
+                && advertised.equals("127.0.0.1")) {
+            throw new IllegalArgumentException(
+                    "with --host "
+                            + places.kafkaHost()
+                            + ", a node of a cluster needs --advertise: specify the name by which the other nodes reach it");
+        }
+        String host = advertised.contains(":") ? "[" + advertised + "]" : advertised;
+        int port =
+                Optional.ofNullable(command.membership().get(UpCommand.CONTROLLER_PORT))
+                        .map(Integer::parseInt)
+                        .orElse(known == null ? DEFAULT_PORT : known.port());
+        if (port < 1 || port > PORT_MAX) {
+            throw new IllegalArgumentException(
+                    "--controller-port %d is outside the range 1 to %d: other nodes need a fixed port"
+                            .formatted(port, PORT_MAX));
+        }
+        String address = host + ":" + (port + 1);
+        if (known != null && known.peers().size() > 1 && !known.address().equals(address)) {
+            throw new IllegalArgumentException(
+                    "the cluster knows this node's controller at %s, but it would start at %s: use the same --host, --advertise and --controller-port as before"
+                            .formatted(known.address(), address));
+        }
+        JoinClient client =
+                join == null
+                        ? null
+                        : new JoinClient(
+                                join,
+                                command.membership()
+                                        .getOrDefault(
+                                                UpCommand.INVITATION,
+                                                variables.get("TAFFRAIL_INVITATION")));
+        boolean isNew = client != null && isNewTo(client, known, places);
+        UpChecks.require(places, command);
+        UpChecks.requireControllerPorts(places, port);
+        if (client != null && isNew) {
+            return join(client, host, port, places);
+        }
+        if (known != null && known.peers().size() > 1) {
+            return known;
+        }
+        MemberFile ids =
+                known != null
+                        ? known
+                        : new MemberFile(
+                                environment.getProperty(
+                                        "taffrail.controller.node-id", Integer.class, 1),
+                                environment.getProperty(
+                                        "taffrail.broker.node-id", Integer.class, 1),
+                                environment.getProperty(
+                                        "taffrail.gateway.node-id", Integer.class, 1000),
+                                false,
+                                List.of());
+        if (known == null && !environment.getProperty("taffrail.controller.peers", "").isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--cluster manages the controllers itself: remove taffrail.controller.peers");
+        }
+        MemberFile alone = ids.with(List.of(ids.controllerId() + "@" + address));
+        alone.write(data);
+        return alone;
+    }
+
+    /**
+     * Whether this node has yet to join. Writes nothing.
+     *
+     * @throws IllegalArgumentException if it has the data of another cluster
+     */
+    private boolean isNewTo(JoinClient client, @Nullable MemberFile known, UpPlaces places)
+            throws IOException {
+        String own = storedClusterId(places);
+        boolean hasJoined = known != null && known.hasJoined();
+        if (own.isEmpty()
+                && (hasJoined
+                        || (known == null
+                                && !ControllerProperties.hasLog(places.controllerData())))) {
+            return !hasJoined;
+        }
+        String theirs;
+        try {
+            theirs = client.clusterId();
+        } catch (IllegalArgumentException e) {
+            // A member restarts with the same options while that node is down, or its invitation is
+            // used.
+            if (hasJoined) {
+                return false;
+            }
+            throw e;
+        }
+        if (known != null && theirs.equals(own)) {
+            return false;
+        }
+        throw new IllegalArgumentException(
+                "%s has data of cluster %s and cannot join cluster %s at %s; nothing was changed: choose an empty directory with %s"
+                        .formatted(
+                                data,
+                                own.isEmpty() ? "(unknown)" : own,
+                                theirs,
+                                client.url(),
+                                command.placeOf("--data", "log.dirs")));
+    }
+
+    private static String storedClusterId(UpPlaces places) {
+        return places.logDirectories().stream()
+                .map(each -> each.resolve("meta.properties"))
+                .filter(Files::exists)
+                .map(file ->
+                        PropertiesText.values(
+                                        file.toString(),
+                                        TextFile.read(file, "Check its permissions."))
+                                .getOrDefault("cluster.id", ""))
+                .findFirst()
+                .orElse("");
+    }
+
+    /** The member file comes last: without it, an interrupted join starts over. */
+    private MemberFile join(JoinClient client, String host, int port, UpPlaces places)
+            throws IOException {
+        JsonNode admission = client.join(host, port + 1);
+        var joined =
+                new MemberFile(
+                        admission.path("controller_id").asInt(),
+                        admission.path("broker_id").asInt(),
+                        admission.path("gateway_id").asInt(),
+                        true,
+                        admission.path("peers").valueStream().map(JsonNode::asString).toList());
+        requireReachable(joined);
+        if (!admission.path("files").isEmpty()) {
+            secure(admission.path("files"), places.advertisedHost());
+        }
+        if (!admission.path("is_replacement").asBoolean()) {
+            ControllerProperties.prepareJoin(places.controllerData());
+        }
+        joined.write(data);
+        isJoining = true;
+        System.out.printf(
+                "joining cluster %s as node %d%n",
+                admission.path("cluster_id").asString(), joined.brokerId());
+        try {
+            client.revokeInvitation();
+        } catch (IllegalArgumentException e) {
+            System.err.println(
+                    "taffrail: the invitation stays valid until it expires: " + e.getMessage());
+        }
+        return joined;
+    }
+
+    private static void requireReachable(MemberFile joined) {
+        List<QuorumConfig.Peer> others =
+                joined.peers().stream()
+                        .map(QuorumConfig.Peer::parse)
+                        .filter(peer -> peer.id() != joined.controllerId())
+                        .toList();
+        List<QuorumConfig.Peer> silent =
+                others.stream().filter(peer -> !accepts(peer.host(), peer.port() - 1)).toList();
+        if (2 * silent.size() >= others.size()) {
+            QuorumConfig.Peer first = silent.getFirst();
+            throw new IllegalArgumentException(
+                    "cannot reach controller %d at %s: start it, and open ports %d and %d between the nodes"
+                            .formatted(first.id(), first.host(), first.port() - 1, first.port()));
+        }
+    }
+
+    private static boolean accepts(String host, int port) {
+        try (var socket = new Socket()) {
+            socket.connect(new InetSocketAddress(host, port), CONNECT_MS);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** The settings come last, because they make the other files count. */
+    private void secure(JsonNode files, String host) throws IOException {
+        Function<String, String> text = name -> files.path(name).asString();
+        Path security = data.resolve("security");
+        Path secret = security.resolve("node.secret");
+        if (Files.exists(secret)
+                && !Files.readString(secret).equals(text.apply("security/node.secret"))) {
+            throw new IllegalArgumentException(
+                    "%s was secured for another cluster; nothing was changed: join with an empty directory, without `taffrail secure`"
+                            .formatted(data));
+        }
+        Files.createDirectories(
+                security,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        for (String name : List.of("node.secret", "ca.pem", "ca.key", "first-users")) {
+            MemberFile.replace(security.resolve(name), text.apply("security/" + name));
+        }
+        try {
+            List<String> names =
+                    Stream.of(host, "localhost", "127.0.0.1", "::1").distinct().toList();
+            MemberFile.replace(
+                    security.resolve("node.pem"),
+                    NodeCertificate.issue(
+                                    security,
+                                    names,
+                                    text.apply("security/ca.pem"),
+                                    text.apply("security/ca.key"))
+                            .node());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+        MemberFile.replace(data.resolve("security.properties"), text.apply("security.properties"));
+    }
+}

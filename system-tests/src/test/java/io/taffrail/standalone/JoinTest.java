@@ -1,0 +1,126 @@
+package io.taffrail.standalone;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Nodes in this process join, rebalance and leave. {@code GrowTest} does so with processes, under
+ * load.
+ */
+@Tag("system")
+@Tag("alone")
+class JoinTest {
+
+    @TempDir private Path directory;
+
+    private final Map<String, Standalone> running = new LinkedHashMap<>();
+    private final Map<String, List<String>> options = new HashMap<>();
+    private String http = "";
+
+    private Standalone up(String name, String... more) throws Exception {
+        var words =
+                new ArrayList<>(
+                        options.computeIfAbsent(
+                                name,
+                                _ ->
+                                        List.of(
+                                                "--data",
+                                                directory.resolve(name).toString(),
+                                                "--http-port",
+                                                "" + FreePorts.next(),
+                                                "--kafka-port",
+                                                "" + FreePorts.next(),
+                                                "--set",
+                                                "broker.session.timeout.ms=6000")));
+        words.addAll(List.of(more));
+        Standalone node = Standalone.start(UpCommand.parse(words.toArray(String[]::new)));
+        running.put(name, node);
+        return node;
+    }
+
+    private Standalone join(String name, String address) throws Exception {
+        return up(name, "--join", address, "--controller-port", "" + FreePorts.nextPair());
+    }
+
+    private String run(String line) {
+        return TaffrailCommand.run((line + " --http " + http).split(" ")).output();
+    }
+
+    private Map<Path, FileTime> files(String name) throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve(name))) {
+            return files.collect(
+                    Collectors.toMap(
+                            file -> file,
+                            file -> FileTime.fromMillis(file.toFile().lastModified())));
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        running.values().parallelStream().forEach(Standalone::close);
+    }
+
+    @Test
+    void aSingleNodeGrowsToThree() throws Exception {
+        http = up("a").httpUrl();
+        run("topic create orders -p 3");
+        run("produce orders first");
+        assertThat(run("cluster health"))
+                .contains("survives the loss of a node: no", "taffrail up --cluster");
+        assertThat(run("broker decommission 1")).contains("last live broker");
+        assertThatThrownBy(() -> join("b", http)).hasMessageContaining("taffrail up --cluster");
+        running.remove("a").close();
+        up("a", "--cluster", "--controller-port", "" + FreePorts.nextPair());
+
+        up("other").close();
+        Map<Path, FileTime> before = files("other");
+        assertThatThrownBy(() -> join("other", http)).hasMessageContaining("has data of cluster");
+        assertThat(files("other")).isEqualTo(before);
+        assertThatThrownBy(() -> join("b", "127.0.0.1:" + FreePorts.next()))
+                .hasMessageContaining("no Taffrail gateway responds");
+
+        join("b", http);
+        http = join("c", running.get("b").httpUrl()).httpUrl();
+        assertThat(run("cluster rebalance -r 4")).contains("outside the range 1 to 3");
+        String rebalance = "cluster rebalance -r 3 --min-insync-replicas 2";
+        Matcher planId =
+                Pattern.compile("\"plan_id\":\"(\\w+)")
+                        .matcher(run(rebalance + " --dry-run --format json"));
+        assertThat(planId.find()).isTrue();
+        assertThat(run(rebalance + " --plan-id 0000000000000000")).contains("has changed");
+        assertThat(run("cluster health"))
+                .contains("survives the loss of a node: no", "--replication-factor 3");
+        assertThat(run(rebalance + " --plan-id " + planId.group(1)))
+                .contains("the rebalance is complete");
+
+        await().untilAsserted(() ->
+                assertThat(run("cluster health")).contains("survives the loss of a node: yes"));
+        assertThat(run(rebalance)).contains("no replicas need to move");
+        assertThat(run("broker decommission 1")).contains("replication factor of 3");
+        running.remove("a").close();
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(
+                        () -> assertThat(run("controller remove 2")).contains("a majority is 2"));
+        assertThat(run("consume orders -o start -e")).isEqualTo("first\n");
+    }
+}
