@@ -151,6 +151,7 @@ export function answer(method, url, text, key = null) {
     case "POST topics": changed.made.push(asked().topic_name); return ok(asked(), 201);
     case "PATCH topics": return ok({});
     case "DELETE topics": changed.deleted.add(name); changed.made = changed.made.filter((each) => each !== name); changed.sent.delete(name); return noContent();
+    case "GET rebalance": return ok({ is_in_progress: false, partitions_remaining: 0, bytes: 0, bytes_remaining: 0, seconds_remaining: null, throttle_bytes_per_second: 50_000_000, waiting_for_broker_ids: [], decommissioning_broker_ids: [] });
     case "GET topics/partitions": return leaf === "reassignment" ? ok({ data: [] }) : null;
     case "POST topics/partitions": {
       const moves = asked().data;

@@ -15,6 +15,7 @@ import { useLive } from "../../live/useLive";
 import { brokerStateWords } from "../brokers/brokerSignal";
 import { asMoves, plan, type PlannedMove } from "./plan";
 import styles from "./Reassign.module.css";
+import { Rebalance } from "./Rebalance";
 import { UnderWay } from "./UnderWay";
 
 const route = getRouteApi("/reassign");
@@ -48,6 +49,7 @@ export function Reassign() {
     <>
       <PageHead title="Reassign">Moves replicas to other brokers without downtime.</PageHead>
       <div className={styles.page}>
+        {clusterId !== undefined && chosen === undefined && <Rebalance clusterId={clusterId} />}
         <TopicChoice chosen={chosen} />
         {chosen !== undefined && <Planner key={chosen} topic={chosen} clusterId={clusterId} />}
         {clusterId !== undefined && <UnderWay clusterId={clusterId} />}
