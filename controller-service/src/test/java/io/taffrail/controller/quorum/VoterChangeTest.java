@@ -1,16 +1,16 @@
 package io.taffrail.controller.quorum;
 
-import io.taffrail.kernel.runtime.Clock;
-import io.taffrail.controller.command.ControllerCommand;
-import io.taffrail.kernel.metadata.RulesLevels;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
 import io.taffrail.controller.command.CommandReply.Refused;
+import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.runtime.Clock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -70,31 +70,46 @@ class VoterChangeTest {
     }
 
     @Test
-void aControllerThatBeganAloneGrowsToThree() throws Exception {
-try (var controllers = new ThreeControllers(directory, 10_000)) {
-try (var alone = new RatisMetadataLog(QuorumConfig.alone(1, controllers.directory(1)), Clock.system(), 9, controllers.broken()::add)) {
-alone.start();
-await().atMost(Duration.ofSeconds(30)).until(alone::isLeader);
-ThreeControllers.ask(alone, new ControllerCommand.CreateCluster((short) 5));
-}
-controllers.start(1);
-for (int id : List.of(2, 3)) {
-controllers.start(id);
-await().atMost(Duration.ofSeconds(30)).until(() -> Files.exists(controllers.directory(id).resolve("joining")));
-await().atMost(Duration.ofSeconds(30)).until(() -> change(controllers, new VoterChange.Add(controllers.peer(id))) instanceof Accepted);
-}
-var upgrade = new ControllerCommand.UpdateFeature(RulesLevels.FEATURE, (short) 6, false);
+    void aControllerThatBeganAloneGrowsToThree() throws Exception {
+        try (var controllers = new ThreeControllers(directory, 10_000)) {
+            try (var alone =
+                    new RatisMetadataLog(
+                            QuorumConfig.alone(1, controllers.directory(1)),
+                            Clock.system(),
+                            9,
+                            controllers.broken()::add)) {
+                alone.start();
+                await().atMost(Duration.ofSeconds(30)).until(alone::isLeader);
+                ThreeControllers.ask(alone, new ControllerCommand.CreateCluster((short) 5));
+            }
+            controllers.start(1);
+            for (int id : List.of(2, 3)) {
+                controllers.start(id);
+                await().atMost(Duration.ofSeconds(30))
+                        .until(() -> Files.exists(controllers.directory(id).resolve("joining")));
+                await().atMost(Duration.ofSeconds(30))
+                        .until(() ->
+                                change(controllers, new VoterChange.Add(controllers.peer(id)))
+                                        instanceof Accepted);
+            }
+            var upgrade =
+                    new ControllerCommand.UpdateFeature(RulesLevels.FEATURE, (short) 6, false);
 
-controllers.stop(1);
-assertThat(ThreeControllers.ask(controllers.leader(), upgrade).toString()).contains("controller 1 is down");
-controllers.start(1);
+            controllers.stop(1);
+            assertThat(ThreeControllers.ask(controllers.leader(), upgrade).toString())
+                    .contains("controller 1 is down");
+            controllers.start(1);
 
-await().atMost(Duration.ofSeconds(30)).until(() -> ThreeControllers.ask(controllers.leader(), upgrade) instanceof Accepted);
-await().atMost(Duration.ofSeconds(30)).until(() -> controllers.log(1).image().featureLevel(RulesLevels.FEATURE) == 6);
-}
-}
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() ->
+                            ThreeControllers.ask(controllers.leader(), upgrade)
+                                    instanceof Accepted);
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> controllers.log(1).image().featureLevel(RulesLevels.FEATURE) == 6);
+        }
+    }
 
-@Test
+    @Test
     void theLeaderCanBeRemovedAndAnotherLeads() throws Exception {
         try (var controllers = new ThreeControllers(directory, 10_000).startAll()) {
             controllers.foundWithABroker();

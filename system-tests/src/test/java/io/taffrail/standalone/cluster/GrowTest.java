@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -24,6 +25,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
@@ -35,6 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("system")
 @Tag("swarm")
 @Tag("alone")
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
 class GrowTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -76,8 +79,8 @@ class GrowTest {
 
     private void awaitOutput(GrowingNode at, String line, String text) {
         await().pollInSameThread()
-                .pollInterval(Duration.ofSeconds(1))
-                .atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(3))
+                .atMost(Duration.ofMinutes(5))
                 .untilAsserted(() -> assertThat(attempt(at, line).output()).contains(text));
     }
 

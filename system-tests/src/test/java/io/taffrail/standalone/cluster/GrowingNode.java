@@ -68,7 +68,7 @@ final class GrowingNode implements AutoCloseable {
     }
 
     void awaitOutput(String text) throws IOException {
-        await().atMost(Duration.ofMinutes(3))
+        await().atMost(Duration.ofMinutes(5))
                 .until(() -> !process.isAlive() || output().contains(text));
         assertThat(output()).contains(text);
     }

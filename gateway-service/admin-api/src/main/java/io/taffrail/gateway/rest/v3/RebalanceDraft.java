@@ -22,6 +22,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.Plan;
 import java.util.ArrayList;
@@ -212,6 +213,29 @@ final class RebalanceDraft {
         return configs;
     }
 
+    /**
+     * The internal topics with one replica and a minimum of 2, which has no effect on them yet. New
+     * replicas would make the minimum apply at once, so it is 1 until the controller finishes the
+     * rebalance.
+     */
+    Set<String> suspendedMinimums() {
+        var minimums = new TreeSet<String>();
+        if (request.topics() == null
+                && Objects.requireNonNullElse(request.replicationFactor(), 0) >= 3) {
+            EffectiveConfigs configs = EffectiveConfigs.ofCluster(image);
+            for (Partition each : partitions) {
+                if (StateTopics.contains(each.topic())
+                        && each.replicas().size() == 1
+                        && configs.topicInt(each.topic(), TopicConfigs.MIN_INSYNC_REPLICAS) == 2
+                        && Objects.requireNonNull(image.topic(each.topic())).partitions().stream()
+                                .allMatch(other -> other.replicas().size() == 1)) {
+                    minimums.add(each.topic());
+                }
+            }
+        }
+        return minimums;
+    }
+
     PlannedRebalance resource(boolean dryRun, String planId) {
         var before = new HashMap<Integer, ReplicaLoad>();
         partitions.forEach(each -> count(before, each.replicas(), each.bytes(), 1));
@@ -232,6 +256,7 @@ final class RebalanceDraft {
                 blocked.add(of.topic());
             }
         }
+        blocked.removeAll(suspendedMinimums());
         long throttle =
                 Objects.requireNonNullElse(
                         request.throttle(), configs.brokerLong(RebalanceConfigs.THROTTLE));

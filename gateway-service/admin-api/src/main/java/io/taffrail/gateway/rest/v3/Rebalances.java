@@ -143,6 +143,9 @@ record Rebalances(
         changes.add(new ConfigChange(RebalanceConfigs.STATE, state.encode()));
         alter(ConfigResource.ALL_BROKERS, changes);
         await(image -> RebalanceState.of(image) != null);
+        draft.suspendedMinimums()
+                .forEach(topic ->
+                        set(ConfigResource.topic(topic), TopicConfigs.MIN_INSYNC_REPLICAS, "1"));
         try {
             reassign(moves);
         } catch (ProblemException e) {

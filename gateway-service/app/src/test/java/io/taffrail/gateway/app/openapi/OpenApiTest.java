@@ -33,6 +33,7 @@ class OpenApiTest {
             Set.of(
                     "/v3/clusters/{cluster}/user-groups/{group}/members/{user}",
                     "/v3/clusters/{cluster}/brokers/{broker}/drain",
+                    "/v3/clusters/{cluster}/brokers/{broker}/decommission",
                     "/ui/v1/canary/drill",
                     "/ui/v1/connectors/{cluster}");
 

@@ -82,31 +82,40 @@ class MultiNodePlansTest {
     }
 
     @Test
-void aRebalanceItsCancellationAndADecommission() {
-MemoryGateway shared = gateway;
-try (MemoryGateway own = MemoryGateway.start(Map.of())) {
-gateway = own;
-own.cluster().apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.RESIZING));
-own.cluster().addTopic("grown", 1);
-register(2, false);
-Supplier<String> target = () -> partition("grown").targetReplicas().toString();
+    void aRebalanceItsCancellationAndADecommission() {
+        MemoryGateway shared = gateway;
+        try (MemoryGateway own = MemoryGateway.start(Map.of())) {
+            gateway = own;
+            own.cluster().apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.RESIZING));
+            own.cluster().addTopic("grown", 1);
+            register(2, false);
+            Supplier<String> target = () -> partition("grown").targetReplicas().toString();
 
-assertThat(plannedAndApplied("POST", CLUSTER + "/rebalance", "{\"replication_factor\":2}", target).at("/moves/0/after")).hasToString("[1,2]");
-assertThat(send("GET", CLUSTER + "/rebalance", "").body()).contains("\"partitions_remaining\":1");
-assertThat(send("POST", CLUSTER + "/rebalance", "{}").statusCode()).isEqualTo(409);
-planAndApply("DELETE", CLUSTER + "/rebalance", "", target);
-assertThat(target.get()).isEqualTo("[1]");
-assertThat(send("DELETE", CLUSTER + "/rebalance", "").statusCode()).isEqualTo(404);
+            assertThat(
+                            plannedAndApplied(
+                                            "POST",
+                                            CLUSTER + "/rebalance",
+                                            "{\"replication_factor\":2}",
+                                            target)
+                                    .at("/moves/0/after"))
+                    .hasToString("[1,2]");
+            assertThat(send("GET", CLUSTER + "/rebalance", "").body())
+                    .contains("\"partitions_remaining\":1");
+            assertThat(send("POST", CLUSTER + "/rebalance", "{}").statusCode()).isEqualTo(409);
+            planAndApply("DELETE", CLUSTER + "/rebalance", "", target);
+            assertThat(target.get()).isEqualTo("[1]");
+            assertThat(send("DELETE", CLUSTER + "/rebalance", "").statusCode()).isEqualTo(404);
 
-plannedAndApplied("POST", CLUSTER + "/brokers/1/decommission", "", target);
-assertThat(target.get()).isEqualTo("[2]");
-assertThat(send("POST", CLUSTER + "/brokers/2/decommission", "").body()).contains("last live broker");
-} finally {
-gateway = shared;
-}
-}
+            plannedAndApplied("POST", CLUSTER + "/brokers/1/decommission", "", target);
+            assertThat(target.get()).isEqualTo("[2]");
+            assertThat(send("POST", CLUSTER + "/brokers/2/decommission", "").body())
+                    .contains("last live broker");
+        } finally {
+            gateway = shared;
+        }
+    }
 
-@Test
+    @Test
     void anElection() {
         gateway.cluster().addTopic("elected", 1, List.of(1, 2));
         send("PUT", CLUSTER + "/topics/elected/partitions/0/reassignment", "{\"replicas\":[2,1]}");
@@ -187,12 +196,13 @@ gateway = shared;
     /** Returns the plan's only target, after it was applied. */
     private static JsonNode planAndApply(
             String method, String path, String body, Supplier<?> state) {
-JsonNode plan = plannedAndApplied(method, path, body, state);
-assertThat(plan.path("targets")).hasSize(1);
-return plan.at("/targets/0");
-}
+        JsonNode plan = plannedAndApplied(method, path, body, state);
+        assertThat(plan.path("targets")).hasSize(1);
+        return plan.at("/targets/0");
+    }
 
-private static JsonNode plannedAndApplied(String method, String path, String body, Supplier<?> state) {
+    private static JsonNode plannedAndApplied(
+            String method, String path, String body, Supplier<?> state) {
         Object before = state.get();
         HttpResponse<String> dryRun = send(method, path + "?dry_run=true", body);
         assertThat(dryRun.statusCode()).as(dryRun.body()).isEqualTo(200);
@@ -207,7 +217,7 @@ private static JsonNode plannedAndApplied(String method, String path, String bod
 
         assertThat(applied.statusCode()).as(applied.body()).isIn(200, 204);
         assertThat((Object) state.get()).isNotEqualTo(before);
-return plan;
+        return plan;
     }
 
     private static PartitionImage partition(String topic) {
