@@ -19,13 +19,14 @@ import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.partition.PauseDetector;
 import io.taffrail.broker.partition.PeerRecords;
 import io.taffrail.broker.partition.Traffic;
+import io.taffrail.broker.queue.Queues;
+import io.taffrail.broker.queue.api.WireQueuePorts;
 import io.taffrail.broker.replication.ReplicationThrottle;
 import io.taffrail.broker.schema.RegistryReader;
 import io.taffrail.broker.schema.SchemaChecks;
 import io.taffrail.broker.storage.compact.CompactorActivity;
 import io.taffrail.broker.storage.directory.DiskObserver;
 import io.taffrail.broker.storage.directory.GroupCommit;
-import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.NodeAccess;
 import io.taffrail.kernel.metadata.Endpoint;
@@ -90,6 +91,7 @@ public final class BrokerNode implements AutoCloseable {
     private @Nullable Partitions partitions;
     private @Nullable FetchersByLoop fetchers;
     private volatile @Nullable Compactor compactor;
+    private volatile @Nullable Queues queues;
     private @Nullable BrokerDoor door;
     private volatile List<Endpoint> endpoints = List.of();
     private volatile PeriodicTasks.Settings settings;
@@ -171,7 +173,7 @@ public final class BrokerNode implements AutoCloseable {
                             config,
                             link.image(),
                             incarnationId,
-                            this::onDirectoryOffline,
+                            failed -> Recovery.onOffline(failed, partitions),
                             directory -> new GroupCommit(directory, clock, disk));
             store = opened;
             var peers = new WirePeers(client, config.nodeId(), link::nodeEpoch, link::image);
@@ -199,10 +201,12 @@ public final class BrokerNode implements AutoCloseable {
             link.fenceWhile(following::leadsInVain);
             link.whenToldToServe(contacts::toldToServe);
             fetchers = replicas;
+            queues = WireQueuePorts.start(nodeId(), following, client, link, this::configs, clock);
             List<ApiHandler> handlers =
                     BrokerHandlers.all(
                             config.nodeId(),
                             following,
+                            queues,
                             opened,
                             throttle,
                             link,
@@ -304,15 +308,6 @@ public final class BrokerNode implements AutoCloseable {
         Recovery.begin(logs, local);
     }
 
-    private void onDirectoryOffline(LogDirectory directory) {
-        String why = directory.path() + " failed: " + directory.failure();
-        LOG.error("log directory offline, its partitions are no longer served: {}", why);
-        Partitions local = partitions;
-        if (local != null) {
-            local.goOffline(LogDirStore.partitionsOf(directory), why);
-        }
-    }
-
     public int nodeId() {
         return config.nodeId();
     }
@@ -325,6 +320,11 @@ public final class BrokerNode implements AutoCloseable {
     public List<Partition> partitions() {
         Partitions local = partitions;
         return local == null ? List.of() : List.copyOf(local.all());
+    }
+
+    /** Null before the broker has found its cluster. */
+    public @Nullable Queues queues() {
+        return queues;
     }
 
     /** What went in and out since the start. */

@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +60,14 @@ final class Recovery {
                 DoubtLedger.begin(disk, dirs, check, incarnationId),
                 syncs,
                 NodeMemory.OF_PROCESS.pool(NodeMemory.Use.PRODUCER_STATE));
+    }
+
+    static void onOffline(LogDirectory directory, @Nullable Partitions local) {
+        String why = directory.path() + " failed: " + directory.failure();
+        LOG.error("log directory offline, its partitions are no longer served: {}", why);
+        if (local != null) {
+            local.goOffline(LogDirStore.partitionsOf(directory), why);
+        }
     }
 
     /** At once, so that a start logs what it has recovered. */

@@ -26,6 +26,7 @@ import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,9 @@ final class GroupCommand {
     int list(@Mixin Cluster on, @Mixin Output as) throws ExecutionException, InterruptedException {
         try (Admin admin = on.admin()) {
             var groups = new TreeMap<String, GroupListing>();
-            admin.listGroups().all().get().forEach(group -> groups.put(group.groupId(), group));
+            admin.listGroups().all().get().stream()
+                    .filter(group -> group.type().orElse(null) != GroupType.SHARE)
+                    .forEach(group -> groups.put(group.groupId(), group));
             if (as.isJson()) {
                 Output.jsonLines(
                         System.out, groups.values().stream().map(GroupCommand::json).toList());

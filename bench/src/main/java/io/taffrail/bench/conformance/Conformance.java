@@ -21,17 +21,31 @@ public final class Conformance {
      */
     public record Report(int steps, Map<String, Integer> deliberate, List<String> unexplained) {}
 
+    private interface Suite {
+        List<List<Step>> run(String bootstrap, int sequences)
+                throws ExecutionException, InterruptedException;
+    }
+
     private Conformance() {}
 
     public static void main(String[] args) throws Exception {
-        var options = new LoadOptions(args, "kafka", "taffrail", "sequences", "record");
-        List<String> kafka = results(options.text("kafka"), options.count("sequences", 2_000));
+        var options = new LoadOptions(args, "kafka", "taffrail", "sequences", "record", "suite");
+        Suite suite =
+                switch (options.text("suite", "transactions")) {
+                    case "transactions" -> ClusterRun::of;
+                    case "share" -> ShareSequence::of;
+                    default ->
+                            throw new IllegalArgumentException(
+                                    "--suite is unknown: use transactions or share");
+                };
+        List<String> kafka =
+                results(suite, options.text("kafka"), options.count("sequences", 2_000));
         String file = options.text("record", "");
         if (!file.isEmpty()) {
             Files.write(Path.of(file), kafka);
             return;
         }
-        Report report = compare(options.text("taffrail"), kafka);
+        Report report = compare(suite, options.text("taffrail"), kafka);
         report.unexplained().forEach(System.out::println);
         System.out.printf(
                 "sequences=%d steps=%d unexplained=%d deliberate=%s%n",
@@ -40,21 +54,26 @@ public final class Conformance {
     }
 
     /** One line per seed, with the results of its steps separated by spaces. */
-    private static List<String> results(String bootstrap, int sequences)
+    private static List<String> results(Suite suite, String bootstrap, int sequences)
             throws ExecutionException, InterruptedException {
-        return ClusterRun.of(bootstrap, sequences).stream()
+        return suite.run(bootstrap, sequences).stream()
                 .map(steps -> steps.stream().map(Step::result).collect(Collectors.joining(" ")))
                 .toList();
     }
 
     public static Report compare(String taffrail, Path recorded)
             throws IOException, ExecutionException, InterruptedException {
-        return compare(taffrail, Files.readAllLines(recorded));
+        return compare(ClusterRun::of, taffrail, Files.readAllLines(recorded));
     }
 
-    private static Report compare(String taffrail, List<String> kafka)
+    public static Report compareShareGroups(String taffrail, Path recorded)
+            throws IOException, ExecutionException, InterruptedException {
+        return compare(ShareSequence::of, taffrail, Files.readAllLines(recorded));
+    }
+
+    private static Report compare(Suite suite, String taffrail, List<String> kafka)
             throws ExecutionException, InterruptedException {
-        List<List<Step>> ours = ClusterRun.of(taffrail, kafka.size());
+        List<List<Step>> ours = suite.run(taffrail, kafka.size());
         Map<String, Integer> deliberate = new TreeMap<>();
         List<String> unexplained = new ArrayList<>();
         int compared = 0;

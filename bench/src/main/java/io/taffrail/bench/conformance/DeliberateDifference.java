@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 enum DeliberateDifference {
     COMMIT_AFTER_ABORT("EndTxn v5 commit .*", "TRANSACTION_ABORTABLE", "INVALID_TXN_STATE"),
+
+    /** Kafka has a separate code for offsets beyond the last acquired one. */
+    NEVER_ACQUIRED("ShareAcknowledge .*", "INVALID_RECORD_STATE", "INVALID_REQUEST"),
     /** Under concurrent load Kafka returns either code for any version. */
     PARTITION_NOT_ADDED(
             "(Produce|TxnOffsetCommit) .*",

@@ -3,6 +3,8 @@ package io.taffrail.broker.api;
 import io.taffrail.broker.partition.LogDirStore;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.Partitions;
+import io.taffrail.broker.queue.Queues;
+import io.taffrail.broker.queue.api.QueueHandlers;
 import io.taffrail.broker.replication.ReplicationThrottle;
 import io.taffrail.broker.storage.compact.CompactorActivity;
 import io.taffrail.kernel.access.AccessRules;
@@ -49,6 +51,7 @@ public final class BrokerHandlers {
     public static List<ApiHandler> all(
             int nodeId,
             Partitions partitions,
+            Queues queues,
             LogDirStore store,
             ReplicationThrottle throttle,
             ControllerLink link,
@@ -72,6 +75,7 @@ public final class BrokerHandlers {
         handlers.add(new AppendIfHandler(partitions));
         var replicas = new ReadReplicas(nodeId, link::image, configs);
         handlers.add(new FetchHandler(partitions, replicas, throttle, clock, random));
+        handlers.addAll(QueueHandlers.all(nodeId, queues));
         handlers.add(new ListOffsetsHandler(partitions));
         handlers.add(new OffsetForLeaderEpochHandler(partitions));
         handlers.add(new InitProducerIdHandler(new ProducerIdBlock(nodeId, link)));

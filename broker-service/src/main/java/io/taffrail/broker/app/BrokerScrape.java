@@ -46,6 +46,7 @@ final class BrokerScrape implements MultiCollector {
             BrokerSeries.write(exposition, running, reading, detail);
             CompactionSeries.write(exposition, running.compactorActivity(), reading, detail);
             TransactionSeries.write(exposition, reading, clock.nowMs());
+            QueueSeries.write(exposition, running.queues(), detail, clock.nowMs());
             KafkaNames.write(exposition, running, reading, requests, detail);
         }
         return exposition.snapshots();

@@ -7,8 +7,12 @@ import io.taffrail.broker.partition.Role.Leader;
 import io.taffrail.broker.replication.LeaderState;
 import io.taffrail.broker.replication.LeaderState.FollowerLag;
 import io.taffrail.broker.storage.log.PartitionLog;
+import io.taffrail.broker.storage.validation.AppendOrigin;
+import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +32,7 @@ final class Leadership implements LeaderAppends.Lead {
     private final LeaderAppends appends;
     private final PendingDeletions deletions;
     private final IsrNegotiation isr;
+    private final boolean isQueueState;
 
     /** The partition, which knows its role and has the log. */
     interface Owner {
@@ -53,6 +58,7 @@ final class Leadership implements LeaderAppends.Lead {
         this.ports = ports;
         this.flush = flush;
         this.owner = owner;
+        this.isQueueState = id.topic().equals(QueueStateTopic.NAME);
         this.doubt = new LeaderDoubt(id, ports, loop);
         this.appends = new LeaderAppends(id, ports, traffic, loop, this);
         this.deletions = new PendingDeletions(id, loop);
@@ -61,6 +67,18 @@ final class Leadership implements LeaderAppends.Lead {
 
     /** Any thread. */
     void append(PendingAppend append) {
+        if (isQueueState && append.request().origin() != AppendOrigin.COORDINATOR) {
+            append.release().run();
+            append.answer()
+                    .accept(
+                            new AppendResult.Refused(
+                                    new Rejected(
+                                            Rejection.INVALID_TOPIC_EXCEPTION,
+                                            "only brokers can write to "
+                                                    + QueueStateTopic.NAME
+                                                    + ": use another topic")));
+            return;
+        }
         appends.add(append);
     }
 

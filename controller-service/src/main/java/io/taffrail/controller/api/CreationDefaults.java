@@ -7,6 +7,7 @@ import io.taffrail.kernel.config.ConfigValue;
 import io.taffrail.kernel.config.CoordinatorConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.RebalanceConfigs;
+import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.config.TransactionConfigs;
 import io.taffrail.kernel.fault.Rejection;
@@ -14,6 +15,7 @@ import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeRole;
+import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.StateTopics;
 import java.util.HashMap;
 import java.util.Map;
@@ -43,6 +45,7 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
             case IdempotencyTopic.NAME ->
                     new CreationDefaults(
                             IdempotencyTopic.PARTITIONS, stateReplicas(image), Map.of());
+            case QueueStateTopic.NAME -> ofQueueState(effective, image);
             case CoordinatedTopics.CONSUMER_OFFSETS -> ofConsumerOffsets(effective);
             case CoordinatedTopics.TRANSACTION_STATE -> ofTransactionState(effective);
             default ->
@@ -75,6 +78,20 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
                         .filter(node -> !RebalanceConfigs.isDecommissioned(image, node.id()))
                         .count();
         return Math.clamp(brokers, 1, 3);
+    }
+
+    private static CreationDefaults ofQueueState(EffectiveConfigs effective, MetadataImage image) {
+        boolean isDefault = effective.brokerValue(ShareConfigs.STATE_REPLICAS).isDefault();
+        return new CreationDefaults(
+                effective.brokerInt(ShareConfigs.STATE_PARTITIONS),
+                isDefault ? stateReplicas(image) : effective.brokerInt(ShareConfigs.STATE_REPLICAS),
+                Map.of(
+                        TopicConfigs.CLEANUP_POLICY,
+                        "compact",
+                        TopicConfigs.COMPRESSION_TYPE,
+                        "producer",
+                        TopicConfigs.SEGMENT_BYTES,
+                        effective.brokerValue(ShareConfigs.STATE_SEGMENT_BYTES).value()));
     }
 
     private static CreationDefaults ofConsumerOffsets(EffectiveConfigs effective) {

@@ -55,9 +55,10 @@ public final class FeatureRules {
      */
     public static Optional<Refused> objection(MetadataImage image, ControllerCommand command) {
         return command instanceof UpdateFeature update
-                ? unsupported(update)
+                ? unsupported(update).or(() -> QueueRules.ofDowngrade(image, update))
                 : premature(image, command)
                         .or(() -> AgreedSettings.ofOneBroker(command))
+                        .or(() -> QueueRules.objection(image, command))
                         .or(() -> StateTopicRules.objection(image, command));
     }
 

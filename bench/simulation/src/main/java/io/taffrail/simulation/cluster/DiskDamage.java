@@ -25,7 +25,12 @@ public final class DiskDamage {
      */
     static boolean strike(SimDisk disk, Random random, IntToLongFunction committed) {
         List<Path> logs =
-                disk.allFiles().stream().filter(path -> path.toString().endsWith(".log")).toList();
+                disk.allFiles().stream()
+                        .filter(path -> path.toString().endsWith(".log"))
+                        .filter(path ->
+                                path.toString().contains(ClusterChecker.TOPIC + "-")
+                                        && !path.toString().contains("dlq."))
+                        .toList();
         if (logs.isEmpty()) {
             return false;
         }

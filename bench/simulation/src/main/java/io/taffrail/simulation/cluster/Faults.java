@@ -1,7 +1,6 @@
 package io.taffrail.simulation.cluster;
 
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -211,8 +210,8 @@ public final class Faults {
     }
 
     private Stream<PartitionImage> agreed() {
-        TopicImage topic = world.controllers().image().topic(ClusterChecker.TOPIC);
-        return topic == null ? Stream.empty() : topic.partitions().stream();
+        return world.controllers().image().topics().stream()
+                .flatMap(topic -> topic.partitions().stream());
     }
 
     private boolean areAllServing() {

@@ -128,8 +128,14 @@ final class AbsentConfigs {
                             List.of("transaction.two.phase.commit.enable"),
                             "two-phase commit with an external coordinator is not supported"),
                     new Absence(
-                            List.of("group.share.", "share.", "group.streams."),
-                            "share groups and streams groups are not supported; use consumer groups"),
+                            List.of("group.streams."),
+                            "streams groups are not supported; use consumer groups"),
+                    new Absence(
+                            List.of("group.share.", "share."),
+                            "brokers manage the state of share groups, and every member reads all partitions"),
+                    new Absence(
+                            List.of("errors.deadletterqueue.auto.create.topics.enable"),
+                            "create the dead-letter topic with errors.deadletterqueue.group.enable=true"),
                     new Absence(
                             List.of("group.coordinator.rebalance.protocols"),
                             "groups always support the classic and consumer protocols"),

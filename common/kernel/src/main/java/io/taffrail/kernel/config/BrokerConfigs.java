@@ -234,6 +234,7 @@ public final class BrokerConfigs {
         ListenerConfigs.addTo(catalogue);
         CoordinatorConfigs.addTo(catalogue);
         TransactionConfigs.addTo(catalogue);
+        ShareConfigs.addToBroker(catalogue);
         CleanerConfigs.addTo(catalogue);
         RebalanceConfigs.addTo(catalogue);
         UnneededConfigs.addTo(catalogue);

@@ -8,6 +8,7 @@ import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The settings of a single group (KIP-848). Members of the consumer protocol cannot choose these
@@ -42,10 +43,14 @@ public final class GroupConfigs {
                     CoordinatorConfigs.CONSUMER_MIN_HEARTBEAT_INTERVAL_MS,
                     CoordinatorConfigs.CONSUMER_MAX_HEARTBEAT_INTERVAL_MS);
 
-    private static final List<Bounds> BOUNDED = List.of(SESSION_TIMEOUT, HEARTBEAT_INTERVAL);
+    private static final List<Bounds> BOUNDED =
+            Stream.concat(
+                            Stream.of(SESSION_TIMEOUT, HEARTBEAT_INTERVAL),
+                            ShareConfigs.bounded().stream())
+                    .toList();
 
     private static final ConfigCatalogue CATALOGUE =
-            ConfigCatalogue.builder()
+            ShareConfigs.ofGroups()
                     .with(
                             SESSION_TIMEOUT_MS,
                             INT,
@@ -111,7 +116,7 @@ public final class GroupConfigs {
                 return outside;
             }
         }
-        return Optional.empty();
+        return ShareConfigs.objection(settings, cluster).flatMap(why -> refused("%s", why));
     }
 
     private static Optional<Rejected> outside(
@@ -131,10 +136,8 @@ public final class GroupConfigs {
     }
 
     private static Optional<Rejected> unknown(String name) {
-        boolean isOfOtherGroups = name.startsWith("share.") || name.startsWith("streams.");
-        return isOfOtherGroups
-                ? refused(
-                        "%s cannot be set: share groups and streams groups are not supported", name)
+        return name.startsWith("streams.")
+                ? refused("%s cannot be set: streams groups are not supported", name)
                 : refused("%s is not a group setting: check the name", name);
     }
 

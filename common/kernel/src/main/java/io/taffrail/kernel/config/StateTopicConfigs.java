@@ -4,6 +4,7 @@ import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
+import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.StateTopics;
 import java.util.HashMap;
 import java.util.Map;
@@ -91,6 +92,7 @@ public final class StateTopicConfigs {
         return switch (topic) {
             case CoordinatedTopics.CONSUMER_OFFSETS,
                     CoordinatedTopics.TRANSACTION_STATE,
+                    QueueStateTopic.NAME,
                     StateTopics.SCHEMAS ->
                     COMPACTED.get(name);
             case IdempotencyTopic.NAME -> KEYS.get(name);

@@ -123,6 +123,7 @@ public final class TopicConfigs {
         replication(catalogue);
         tiers(catalogue);
         SchemaConfigs.addTo(catalogue);
+        ShareConfigs.addToTopic(catalogue);
         return catalogue.build();
     }
 

@@ -104,7 +104,11 @@ public enum Rejection {
     UNRELEASED_INSTANCE_ID,
     UNSUPPORTED_ASSIGNOR,
     STALE_MEMBER_EPOCH,
-    INVALID_REGULAR_EXPRESSION;
+    INVALID_REGULAR_EXPRESSION,
+    INVALID_RECORD_STATE,
+    SHARE_SESSION_NOT_FOUND,
+    INVALID_SHARE_SESSION_EPOCH,
+    SHARE_SESSION_LIMIT_REACHED;
 
     /**
      * Whether the same request may succeed later. These are Kafka's retriable errors, except
@@ -135,6 +139,9 @@ public enum Rejection {
                     FETCH_SESSION_ID_NOT_FOUND,
                     INVALID_FETCH_SESSION_EPOCH,
                     ELIGIBLE_LEADERS_NOT_AVAILABLE,
+                    SHARE_SESSION_NOT_FOUND,
+                    INVALID_SHARE_SESSION_EPOCH,
+                    SHARE_SESSION_LIMIT_REACHED,
                     PREFERRED_LEADER_NOT_AVAILABLE,
                     ELECTION_NOT_NEEDED ->
                     true;

@@ -37,6 +37,7 @@ public final class NodeMemory {
         REPLICATION(10, 0),
         FETCH_SESSIONS(10, 0),
         PRODUCER_STATE(8, 0),
+        QUEUE_STATE(10, 0),
         COORDINATOR_STATE(5, 0);
 
         private final int heapDivisor;

@@ -62,6 +62,9 @@ public record RulesLevels(short min, short max) {
      */
     public static final short RESIZING = 6;
 
+    /** From this level on, there are share groups. */
+    public static final short QUEUES = 6;
+
     public boolean include(short level) {
         return level >= min && level <= max;
     }

@@ -31,6 +31,8 @@ public final class StateTopics {
                     new Content(
                             "the idempotency keys of HTTP requests",
                             "lower its retention.ms instead"),
+                    QueueStateTopic.NAME,
+                    new Content("the progress of share groups", "delete the groups instead"),
                     SCHEMAS,
                     new Content(
                             "the schemas that stored records refer to by id",

@@ -170,8 +170,7 @@ class SettingsOfNodesTest {
             value = {
                 "consumer.session.timeout.ms|50|consumer.session.timeout.ms 50 is below group.consumer.min.session.timeout.ms 45000: increase it",
                 "consumer.session.timeout.ms|90000|consumer.session.timeout.ms 90000 is above group.consumer.max.session.timeout.ms 60000: decrease it",
-                "share.record.lock.duration.ms|9|share.record.lock.duration.ms cannot be set: share groups"
-                        + " and streams groups are not supported",
+                "streams.session.timeout.ms|9|streams.session.timeout.ms cannot be set: streams groups are not supported",
                 "consumer.nap.ms|9|consumer.nap.ms is not a group setting: check the name"
             })
     void aGroupsSettingStaysWithinTheBrokersBounds(String name, String value, String message) {

@@ -11,15 +11,20 @@ import static io.taffrail.protocol.access.WholeRules.cluster;
 import static io.taffrail.protocol.access.WholeRules.clusterOrClose;
 import static io.taffrail.protocol.access.WholeRules.group;
 
+import io.taffrail.kernel.access.Operation;
 import io.taffrail.protocol.wire.Api;
 import io.taffrail.protocol.wire.ApiCatalog;
 import io.taffrail.protocol.wire.FollowMetadataResponse;
 import io.taffrail.protocol.wire.KeyedWriteResponse;
 import java.util.HashMap;
 import java.util.Map;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -89,6 +94,32 @@ final class ApiRules {
                 group(READ, LeaveGroupRequestData.class, LeaveGroupRequestData::groupId));
         rules.put(ApiKeys.CONSUMER_GROUP_HEARTBEAT, GroupRules::heartbeat);
         rules.put(ApiKeys.CONSUMER_GROUP_DESCRIBE, GroupRules::describeConsumerGroups);
+        // Their handlers check the topics, since sessions outlive a request.
+        rules.put(
+                ApiKeys.SHARE_FETCH,
+                group(READ, ShareFetchRequestData.class, each -> String.valueOf(each.groupId())));
+        rules.put(
+                ApiKeys.SHARE_ACKNOWLEDGE,
+                group(
+                        READ,
+                        ShareAcknowledgeRequestData.class,
+                        each -> String.valueOf(each.groupId())));
+        rules.put(ApiKeys.SHARE_GROUP_HEARTBEAT, GroupRules::shareHeartbeat);
+        // These name several groups and topics, which their handlers check one by one.
+        rules.put(ApiKeys.SHARE_GROUP_DESCRIBE, FREE);
+        rules.put(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, FREE);
+        rules.put(
+                ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
+                group(
+                        READ,
+                        AlterShareGroupOffsetsRequestData.class,
+                        AlterShareGroupOffsetsRequestData::groupId));
+        rules.put(
+                ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
+                group(
+                        Operation.DELETE,
+                        DeleteShareGroupOffsetsRequestData.class,
+                        DeleteShareGroupOffsetsRequestData::groupId));
         rules.put(ApiKeys.LIST_GROUPS, GroupRules::list);
         rules.put(ApiKeys.DESCRIBE_GROUPS, GroupRules::describe);
         rules.put(ApiKeys.DELETE_GROUPS, GroupRules::delete);
@@ -147,6 +178,8 @@ final class ApiRules {
                                         code, Errors.CLUSTER_AUTHORIZATION_FAILED.message())));
 
         rules.put(ApiCatalog.END_OFFSETS, clusterOrClose(CLUSTER_ACTION));
+        rules.put(ApiCatalog.QUEUE_COMMAND, clusterOrClose(CLUSTER_ACTION));
+        rules.put(ApiCatalog.QUEUE_STATE, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.REPORT_REPLICAS, clusterOrClose(CLUSTER_ACTION));
 
         // What only this system has. What is told of nodes, logs and the history is for users too

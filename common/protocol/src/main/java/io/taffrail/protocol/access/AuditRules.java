@@ -13,8 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.AddRaftVoterResponseData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
 import org.apache.kafka.common.message.DeleteRecordsResponseData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
@@ -38,6 +42,8 @@ final class AuditRules {
                     ApiKeys.DELETE_RECORDS.id,
                     ApiKeys.DELETE_GROUPS.id,
                     ApiKeys.OFFSET_DELETE.id,
+                    ApiKeys.ALTER_SHARE_GROUP_OFFSETS.id,
+                    ApiKeys.DELETE_SHARE_GROUP_OFFSETS.id,
                     ApiKeys.OFFSET_COMMIT.id,
                     ApiKeys.LEAVE_GROUP.id,
                     ApiKeys.WRITE_TXN_MARKERS.id,
@@ -100,6 +106,29 @@ final class AuditRules {
             case OffsetCommitResponseData committed
                     when request instanceof OffsetCommitRequestData asked ->
                     offsetsSet(asked, committed);
+            case AlterShareGroupOffsetsResponseData altered
+                    when request instanceof AlterShareGroupOffsetsRequestData asked ->
+                    ofGroup(
+                            "OFFSETS_SET",
+                            asked.groupId(),
+                            "partitions",
+                            altered.responses().stream()
+                                    .flatMap(topic ->
+                                            topic.partitions().stream()
+                                                    .filter(each -> each.errorCode() == 0)
+                                                    .map(each ->
+                                                            topic.topicName()
+                                                                    + "-"
+                                                                    + each.partitionIndex())));
+            case DeleteShareGroupOffsetsResponseData deleted
+                    when request instanceof DeleteShareGroupOffsetsRequestData asked ->
+                    ofGroup(
+                            "OFFSETS_DELETED",
+                            asked.groupId(),
+                            "topics",
+                            deleted.responses().stream()
+                                    .filter(each -> each.errorCode() == 0)
+                                    .map(each -> each.topicName()));
             case LeaveGroupResponseData left
                     when request instanceof LeaveGroupRequestData asked && left.errorCode() == 0 ->
                     ofGroup(

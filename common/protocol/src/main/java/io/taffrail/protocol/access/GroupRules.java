@@ -19,6 +19,7 @@ import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupRe
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeGroupsResponse;
 import org.jspecify.annotations.Nullable;
@@ -110,6 +111,18 @@ final class GroupRules {
             }
         }
         return Ruling.PASSED;
+    }
+
+    static Ruling shareHeartbeat(Asked asked) {
+        var request = asked.request(ShareGroupHeartbeatRequestData.class);
+        if (!asked.allows(READ, ResourceKind.GROUP, request.groupId())) {
+            return asked.refused(DENIED);
+        }
+        boolean maySeeTopics =
+                request.subscribedTopicNames() == null
+                        || request.subscribedTopicNames().stream()
+                                .allMatch(topic -> asked.allowsTopic(DESCRIBE, topic));
+        return maySeeTopics ? Ruling.PASSED : asked.refused(Errors.TOPIC_AUTHORIZATION_FAILED);
     }
 
     static Ruling describeConsumerGroups(Asked asked) {

@@ -8,6 +8,8 @@ import io.taffrail.protocol.server.Exchange;
 import io.taffrail.protocol.wire.Api;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Readable;
@@ -51,6 +53,11 @@ final class MeteredHandler implements ApiHandler {
         var use = new Use(exchange);
         ApiMessage request = exchange.request(ApiMessage.class);
         if (request instanceof FetchRequestData fetch) {
+            fetch.setMaxBytes(
+                    Math.min(
+                            fetch.maxBytes(),
+                            quotas.fetchBytesLeft(use.user, exchange.clientId(), nowMs())));
+        } else if (request instanceof ShareFetchRequestData fetch) {
             fetch.setMaxBytes(
                     Math.min(
                             fetch.maxBytes(),
@@ -112,6 +119,16 @@ final class MeteredHandler implements ApiHandler {
         private long countBytes(@Nullable ApiMessage answer, long nowMs) {
             if (exchange.api().key() == ApiKeys.PRODUCE.id) {
                 return count(QuotaKey.PRODUCER_BYTE_RATE, 0, nowMs);
+            }
+            if (answer instanceof ShareFetchResponseData shared) {
+                // The records are locked, so they are sent even above the quota.
+                return count(
+                        QuotaKey.CONSUMER_BYTE_RATE,
+                        shared.responses().stream()
+                                .flatMap(topic -> topic.partitions().stream())
+                                .mapToLong(each -> each.records().sizeInBytes())
+                                .sum(),
+                        nowMs);
             }
             if (!(answer instanceof FetchResponseData fetched)) {
                 return 0;

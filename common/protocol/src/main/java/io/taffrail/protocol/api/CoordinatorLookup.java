@@ -27,7 +27,8 @@ sealed interface CoordinatorLookup {
             case CoordinatorShards.GROUP -> ofGroup(image, key, listener);
             case CoordinatorShards.TRANSACTION -> ofTransaction(image, key, listener);
             case CoordinatorShards.SHARE ->
-                    unsupported("share groups are not supported: use a consumer group");
+                    unsupported(
+                            "there is no share coordinator, because partition leaders manage share group state: use type 0 (group)");
             default ->
                     new NotFound(
                             new Rejected(

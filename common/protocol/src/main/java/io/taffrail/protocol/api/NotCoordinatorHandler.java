@@ -45,6 +45,11 @@ public final class NotCoordinatorHandler implements ApiHandler {
                         new NotCoordinatorHandler(ApiKeys.ADD_PARTITIONS_TO_TXN, 0, 5),
                         new NotCoordinatorHandler(ApiKeys.ADD_OFFSETS_TO_TXN, 0, 4),
                         new NotCoordinatorHandler(ApiKeys.END_TXN, 0, 5),
+                        new NotCoordinatorHandler(ApiKeys.SHARE_GROUP_HEARTBEAT, 1, 1),
+                        new NotCoordinatorHandler(ApiKeys.SHARE_GROUP_DESCRIBE, 1, 1),
+                        new NotCoordinatorHandler(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1),
+                        new NotCoordinatorHandler(ApiKeys.ALTER_SHARE_GROUP_OFFSETS, 0, 0),
+                        new NotCoordinatorHandler(ApiKeys.DELETE_SHARE_GROUP_OFFSETS, 0, 0),
                         new NotCoordinatorHandler(ApiKeys.TXN_OFFSET_COMMIT, 0, 5),
                         new NotCoordinatorHandler(ApiKeys.DESCRIBE_TRANSACTIONS, 0, 0))
                 .map(ApiHandler.class::cast)

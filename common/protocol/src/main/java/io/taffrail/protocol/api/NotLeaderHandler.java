@@ -35,6 +35,8 @@ public final class NotLeaderHandler implements ApiHandler {
                         new NotLeaderHandler(ApiKeys.LIST_OFFSETS, 1, 11),
                         new NotLeaderHandler(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2, 4),
                         new NotLeaderHandler(ApiKeys.DELETE_RECORDS, 0, 2),
+                        new NotLeaderHandler(ApiKeys.SHARE_FETCH, 1, 2),
+                        new NotLeaderHandler(ApiKeys.SHARE_ACKNOWLEDGE, 1, 2),
                         new NotLeaderHandler(ApiKeys.DESCRIBE_PRODUCERS, 0, 0))
                 .map(ApiHandler.class::cast)
                 .toList();

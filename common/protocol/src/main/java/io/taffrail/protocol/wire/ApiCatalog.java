@@ -60,6 +60,12 @@ public final class ApiCatalog {
     /** Derived API keys, group memberships, revocations and audit entries. */
     public static final short CHANGE_ACCESS = 20_013;
 
+    /** Settles, describes, resets or redrives the records of a share group. */
+    public static final short QUEUE_COMMAND = 20_020;
+
+    /** Loads or stores the state of a share group in one partition. */
+    public static final short QUEUE_STATE = 20_021;
+
     private static final Map<Short, Api> BY_KEY = catalogue();
 
     private ApiCatalog() {}
@@ -154,6 +160,13 @@ public final class ApiCatalog {
                 "ChangeAccess",
                 ChangeAccessRequest::new,
                 ChangeApiKeyResponse::new);
+        add(
+                apis,
+                QUEUE_COMMAND,
+                "QueueCommand",
+                QueueCommandRequest::new,
+                QueueCommandResponse::new);
+        add(apis, QUEUE_STATE, "QueueState", QueueStateRequest::new, QueueStateResponse::new);
         return Map.copyOf(apis);
     }
 

@@ -133,6 +133,7 @@ public final class FrameWriter implements Writable {
         switch (records) {
             case RegionRecords region when isWorthCopying(region) -> copyRegion(region);
             case RegionRecords region -> regions.add(new Region(buffer.writerIndex(), region));
+            case JoinedRecords joined -> joined.parts().forEach(this::writeRecords);
             case MemoryRecords memory -> buffer.writeBytes(memory.buffer().duplicate());
             default ->
                     throw new IllegalArgumentException(

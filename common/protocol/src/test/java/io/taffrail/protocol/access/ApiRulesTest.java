@@ -29,7 +29,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ApiRulesTest {
 
-    /** What no listener answers: transactions, share groups, and what only Kafka's brokers say. */
+    /**
+     * What no listener answers: transactions, streams groups, and what only Kafka's brokers say.
+     */
     private static final Set<ApiKeys> UNANSWERED =
             EnumSet.of(
                     ApiKeys.LEADER_AND_ISR,
@@ -57,18 +59,11 @@ class ApiRulesTest {
                     ApiKeys.CONTROLLER_REGISTRATION,
                     ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS,
                     ApiKeys.PUSH_TELEMETRY,
-                    ApiKeys.SHARE_GROUP_HEARTBEAT,
-                    ApiKeys.SHARE_GROUP_DESCRIBE,
-                    ApiKeys.SHARE_FETCH,
-                    ApiKeys.SHARE_ACKNOWLEDGE,
                     ApiKeys.INITIALIZE_SHARE_GROUP_STATE,
                     ApiKeys.READ_SHARE_GROUP_STATE,
                     ApiKeys.WRITE_SHARE_GROUP_STATE,
                     ApiKeys.DELETE_SHARE_GROUP_STATE,
                     ApiKeys.READ_SHARE_GROUP_STATE_SUMMARY,
-                    ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
-                    ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
-                    ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
                     ApiKeys.STREAMS_GROUP_HEARTBEAT,
                     ApiKeys.STREAMS_GROUP_DESCRIBE);
 
@@ -112,7 +107,7 @@ class ApiRulesTest {
                 new ApiHandler() {
                     @Override
                     public ApiRange range() {
-                        return ApiRange.of(ApiKeys.SHARE_FETCH, 0, 1);
+                        return ApiRange.of(ApiKeys.STREAMS_GROUP_HEARTBEAT, 0, 0);
                     }
 
                     @Override
@@ -123,7 +118,7 @@ class ApiRulesTest {
 
         assertThatThrownBy(() -> Guard.before(List.of(unruled), () -> MetadataImage.EMPTY))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("ShareFetch")
+                .hasMessageContaining("StreamsGroupHeartbeat")
                 .hasMessageContaining("ApiRules");
     }
 

@@ -75,7 +75,7 @@ class FindCoordinatorHandlerTest {
                 ask(SEVERAL_KEYS, CoordinatorShards.SHARE, "x").coordinators().getFirst();
 
         assertThat(Errors.forCode(answer.errorCode())).isEqualTo(Errors.UNSUPPORTED_VERSION);
-        assertThat(answer.errorMessage()).contains("share groups are not supported");
+        assertThat(answer.errorMessage()).contains("there is no share coordinator");
     }
 
     @Test

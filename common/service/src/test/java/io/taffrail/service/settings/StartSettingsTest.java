@@ -76,9 +76,8 @@ class StartSettingsTest {
         assertThat(settings.warnings())
                 .containsExactly(
                         file
-                                + ", lines 18, 19: share.coordinator.state.topic.replication.factor,"
-                                + " share.coordinator.state.topic.min.isr have no effect: share groups and streams groups are"
-                                + " not supported; use consumer groups");
+                                + ", line 19: share.coordinator.state.topic.min.isr has no effect: brokers manage the state of"
+                                + " share groups, and every member reads all partitions");
         assertThat(settings.remarks())
                 .singleElement()
                 .asString()

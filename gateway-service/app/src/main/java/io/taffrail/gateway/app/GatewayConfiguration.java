@@ -19,6 +19,7 @@ import io.taffrail.gateway.link.GroupDirectory;
 import io.taffrail.gateway.link.KeyedWrites;
 import io.taffrail.gateway.link.TransactionDirectory;
 import io.taffrail.gateway.link.Transactions;
+import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.gateway.link.api.LinkedCluster;
 import io.taffrail.gateway.link.api.WirePartitions;
 import io.taffrail.gateway.rest.v3.RepairWatch;
@@ -135,6 +136,11 @@ public class GatewayConfiguration {
     }
 
     @Bean
+    WorkQueue.Directory workQueues(LinkedCluster cluster) {
+        return cluster::queue;
+    }
+
+    @Bean
     KeyedWrites keyedWrites(LinkedCluster cluster) {
         return cluster.keyedWrites();
     }
@@ -165,7 +171,9 @@ public class GatewayConfiguration {
             MeterRegistry meters,
             Environment environment,
             NodeSecurity gatewaySecurity) {
-        var coordinators = new ArrayList<>(CoordinatorHandlers.of(groups, cluster::image));
+        var coordinators =
+                new ArrayList<>(
+                        CoordinatorHandlers.of(groups, cluster::image, cluster.queueLeaders()));
         coordinators.addAll(
                 CoordinatorHandlers.ofTransactions(
                         transactions,

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** Asks the coordinators about groups, and deletes groups, without being a member. */
 public interface GroupDirectory {
 
-    /** All groups; refused when one of the coordinators does not say which it has. */
+    /**
+     * All groups except share groups; refused when one of the coordinators does not say which it
+     * has.
+     */
     CompletableFuture<Answer<List<Listed>>> list();
 
     /** One group; refused with GROUP_ID_NOT_FOUND when there is none of that name. */
@@ -59,7 +62,7 @@ public interface GroupDirectory {
      * A group in a list.
      *
      * @param state in Kafka's words, such as {@code Stable}
-     * @param type in Kafka's words: classic, consumer or share
+     * @param type in Kafka's words: classic or consumer
      * @param protocolType {@code consumer}, or empty for one that only commits offsets
      */
     record Listed(String group, String state, String type, String protocolType) {}

@@ -11,10 +11,12 @@ import io.taffrail.gateway.link.GatewayLife;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.GroupDirectory;
 import io.taffrail.gateway.link.KeyedWrites;
+import io.taffrail.gateway.link.QueueLeaders;
 import io.taffrail.gateway.link.RecordDeletion;
 import io.taffrail.gateway.link.TransactionDirectory;
 import io.taffrail.gateway.link.TransactionMarkers;
 import io.taffrail.gateway.link.Transactions;
+import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -65,6 +67,7 @@ public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, Au
     private final ClusterHistory history;
     private final Transactions transactions;
     private final KeyedWrites keyedWrites;
+    private final QueueFetches queueFetches;
     private volatile List<NodeAddress> controllers = List.of();
     private volatile @Nullable ControllerLink link;
 
@@ -95,6 +98,7 @@ public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, Au
         this.history = new WireHistory(requests);
         this.transactions = new WireTransactions(requests);
         this.keyedWrites = new WireKeyedWrites(requests);
+        this.queueFetches = new QueueFetches(requests);
     }
 
     /** Names this life of the gateway, as soon as it has one: its members go when it is over. */
@@ -159,6 +163,14 @@ public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, Au
 
     public Transactions transactions() {
         return transactions;
+    }
+
+    public QueueLeaders queueLeaders() {
+        return new WireQueueLeaders(requests);
+    }
+
+    public WorkQueue queue(String topic, String group, Access user) {
+        return new WireWorkQueue(requests, queueFetches, topic, group, user);
     }
 
     public KeyedWrites keyedWrites() {

@@ -82,6 +82,7 @@ final class WireGroupDirectory implements GroupDirectory {
                     }
                     return Answer.of(
                             response.groups().stream()
+                                    .filter(group -> !group.groupType().equals("share"))
                                     .map(group ->
                                             new Listed(
                                                     group.groupId(),

@@ -2,6 +2,7 @@ package io.taffrail.gateway.coordinator.api;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
+import io.taffrail.gateway.link.QueueLeaders;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.api.TransactionPartitions;
@@ -9,27 +10,37 @@ import io.taffrail.protocol.server.ApiHandler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** What a coordinator answers on the Kafka wire. */
 public final class CoordinatorHandlers {
 
     private CoordinatorHandlers() {}
 
-    public static List<ApiHandler> of(Shards shards, Supplier<MetadataImage> image) {
-        return List.of(
-                new JoinGroupHandler(shards),
-                new SyncGroupHandler(shards),
-                new HeartbeatHandler(shards),
-                new LeaveGroupHandler(shards),
-                new DescribeGroupsHandler(shards),
-                new ConsumerGroupHeartbeatHandler(shards),
-                new ConsumerGroupDescribeHandler(shards, image),
-                new OffsetCommitHandler(shards, image),
-                new OffsetFetchHandler(shards, image),
-                new OffsetDeleteHandler(shards, image),
-                new ListGroupsHandler(shards),
-                new GroupRebalancesHandler(shards),
-                new DeleteGroupsHandler(shards));
+    public static List<ApiHandler> of(
+            Shards shards, Supplier<MetadataImage> image, QueueLeaders queues) {
+        var shareOffsets = new ShareOffsetHandlers(shards, image, queues);
+        List<ApiHandler> ofConsumers =
+                List.of(
+                        new JoinGroupHandler(shards),
+                        new SyncGroupHandler(shards),
+                        new HeartbeatHandler(shards),
+                        new LeaveGroupHandler(shards),
+                        new DescribeGroupsHandler(shards),
+                        new ConsumerGroupHeartbeatHandler(shards),
+                        new ConsumerGroupDescribeHandler(shards, image),
+                        new OffsetCommitHandler(shards, image),
+                        new OffsetFetchHandler(shards, image),
+                        new OffsetDeleteHandler(shards, image),
+                        new ListGroupsHandler(shards),
+                        new GroupRebalancesHandler(shards),
+                        new DeleteGroupsHandler(shareOffsets));
+        return Stream.of(
+                        ofConsumers,
+                        new ShareGroupHandlers(shards, image).all(),
+                        shareOffsets.all())
+                .flatMap(List::stream)
+                .toList();
     }
 
     /**

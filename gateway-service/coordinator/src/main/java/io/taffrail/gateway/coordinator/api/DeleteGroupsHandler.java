@@ -1,6 +1,5 @@
 package io.taffrail.gateway.coordinator.api;
 
-import io.taffrail.gateway.coordinator.group.DirectoryRequest.DeleteGroup;
 import io.taffrail.gateway.coordinator.group.DirectoryRequest.Deleted;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.protocol.errors.ErrorTable;
@@ -18,10 +17,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /** DeleteGroups 0–2 (KIP-229). */
 final class DeleteGroupsHandler implements ApiHandler {
 
-    private final Shards shards;
+    private final ShareOffsetHandlers groups;
 
-    DeleteGroupsHandler(Shards shards) {
-        this.shards = shards;
+    DeleteGroupsHandler(ShareOffsetHandlers groups) {
+        this.groups = groups;
     }
 
     @Override
@@ -44,7 +43,7 @@ final class DeleteGroupsHandler implements ApiHandler {
 
     private CompletableFuture<DeletableGroupResult> delete(String groupId) {
         var result = new DeletableGroupResult().setGroupId(groupId);
-        return shards.ask(new DeleteGroup(groupId))
+        return groups.deleteGroup(groupId)
                 .thenApply(answer ->
                         answer instanceof Answer.Refused<Deleted> refused
                                 ? result.setErrorCode(ErrorTable.code(refused.rejected().reason()))

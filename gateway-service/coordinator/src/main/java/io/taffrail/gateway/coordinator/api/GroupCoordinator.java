@@ -8,6 +8,7 @@ import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupRequest;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.machine.GroupMachine;
+import io.taffrail.gateway.coordinator.group.share.ShareLimits;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.OwnGroups;
 import io.taffrail.kernel.config.EffectiveConfigs;
@@ -31,6 +32,7 @@ public final class GroupCoordinator implements Shards, OwnGroups, AutoCloseable 
     private final Map<String, String> properties;
     private final ShardRuntime<GroupRequest<?>, GroupEntry> runtime;
     private volatile GroupSettings settings = GroupSettings.DEFAULT;
+    private volatile EffectiveConfigs configs = EffectiveConfigs.ofCluster(MetadataImage.EMPTY);
     private volatile int batchBytesMax = Integer.MAX_VALUE;
 
     /**
@@ -43,14 +45,17 @@ public final class GroupCoordinator implements Shards, OwnGroups, AutoCloseable 
                 new ShardRuntime<>(
                         ports,
                         TOPIC,
-                        () -> new GroupMachine(() -> settings),
+                        () ->
+                                new GroupMachine(
+                                        () -> settings,
+                                        groupId -> ShareLimits.of(configs, groupId)),
                         new GroupRecords(),
                         () -> batchBytesMax);
     }
 
     /** Takes over what the controller assigned to this gateway, and lets go of the rest. */
     public void follow(MetadataImage image) {
-        var configs = new EffectiveConfigs(image, ports.nodeId(), properties);
+        configs = new EffectiveConfigs(image, ports.nodeId(), properties);
         settings = GroupSettings.of(configs);
         batchBytesMax = configs.topicInt(TOPIC, TopicConfigs.MAX_MESSAGE_BYTES);
         runtime.follow(image);

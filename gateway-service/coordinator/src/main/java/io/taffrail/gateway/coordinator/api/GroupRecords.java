@@ -6,6 +6,7 @@ import io.taffrail.gateway.coordinator.group.classic.ClassicEntry;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetCommitted;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetOpened;
+import io.taffrail.gateway.coordinator.group.share.ShareEntry;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ public final class GroupRecords implements EntryCodec<GroupEntry> {
             case OffsetOpened open -> OpenOffsetRecords.key(open);
             case ClassicEntry classic -> ClassicRecords.key(classic);
             case ConsumerEntry consumer -> ConsumerRecords.key(consumer);
+            case ShareEntry share -> ShareRecords.key(share);
             default -> throw new IllegalArgumentException("no record type for " + entry);
         };
     }
@@ -34,6 +36,7 @@ public final class GroupRecords implements EntryCodec<GroupEntry> {
             case OffsetOpened open -> OpenOffsetRecords.value(open);
             case ClassicEntry classic -> ClassicRecords.value(classic);
             case ConsumerEntry consumer -> ConsumerRecords.value(consumer);
+            case ShareEntry share -> ShareRecords.value(share);
             default -> throw new IllegalArgumentException("no record type for " + entry);
         };
     }
@@ -44,6 +47,8 @@ public final class GroupRecords implements EntryCodec<GroupEntry> {
         return switch (type) {
             case OffsetRecords.OLD_TYPE, OffsetRecords.TYPE -> OffsetRecords.read(key, value);
             case OpenOffsetRecords.TYPE -> OpenOffsetRecords.read(key, value);
+            case ShareRecords.MEMBER, ShareRecords.EPOCH, ShareRecords.TOPICS ->
+                    ShareRecords.read(type, key, value);
             case ClassicRecords.TYPE -> ClassicRecords.read(key, value);
             default -> ConsumerRecords.has(type) ? ConsumerRecords.read(type, key, value) : null;
         };

@@ -3,7 +3,8 @@ package io.taffrail.gateway.coordinator.group;
 /** The protocol by which a group's members keep together. */
 public enum GroupType {
     CLASSIC("classic"),
-    CONSUMER("consumer");
+    CONSUMER("consumer"),
+    SHARE("share");
 
     private final String wireName;
 

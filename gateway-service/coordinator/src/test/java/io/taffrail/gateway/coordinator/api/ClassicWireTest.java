@@ -93,7 +93,8 @@ class ClassicWireTest {
 
     @BeforeEach
     void start() throws Exception {
-        var router = new ApiRouter().add(CoordinatorHandlers.of(shard, () -> MetadataImage.EMPTY));
+        var router =
+                new ApiRouter().add(CoordinatorHandlers.of(shard, () -> MetadataImage.EMPTY, null));
         router.add(
                 List.of(
                         new ApiVersionsHandler(

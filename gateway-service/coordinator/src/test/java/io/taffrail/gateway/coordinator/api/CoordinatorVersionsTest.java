@@ -28,7 +28,7 @@ class CoordinatorVersionsTest {
     @Test
     void nodesThatCoordinateNothingNameTheSameVersions() {
         Supplier<MetadataImage> image = () -> MetadataImage.EMPTY;
-        var coordinating = new ArrayList<>(CoordinatorHandlers.of(new NoShards(), image));
+        var coordinating = new ArrayList<>(CoordinatorHandlers.of(new NoShards(), image, null));
         coordinating.addAll(
                 CoordinatorHandlers.ofTransactions(
                         null,

@@ -16,6 +16,7 @@ import io.taffrail.gateway.coordinator.group.GroupType;
 import io.taffrail.gateway.coordinator.group.Groups;
 import io.taffrail.gateway.coordinator.group.Membership;
 import io.taffrail.gateway.coordinator.group.offsets.GroupOffsets;
+import io.taffrail.gateway.coordinator.group.share.ShareGroup;
 import io.taffrail.kernel.fault.Rejection;
 
 /** Lists the groups of a shard, and forgets them (KIP-229, KIP-518, KIP-848). */
@@ -70,6 +71,13 @@ final class GroupDirectory {
                     reply,
                     Rejection.NON_EMPTY_GROUP,
                     "group " + groupId + " has active members: stop them first");
+            return;
+        }
+        if (membership instanceof ShareGroup share && share.hasTopics(turn.image())) {
+            turn.refuse(
+                    reply,
+                    Rejection.GROUP_SUBSCRIBED_TO_TOPIC,
+                    "share group " + groupId + " has progress in topics: delete that first");
             return;
         }
         offsets.erase(group, turn);

@@ -13,6 +13,7 @@ import io.taffrail.gateway.coordinator.group.consumer.Heartbeat;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.CommitInTransaction;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
+import io.taffrail.gateway.coordinator.group.share.ShareRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,9 @@ final class GroupGrowth {
                     when heartbeat.memberEpoch() == Heartbeat.JOIN
                             || heartbeat.topicNames() != null && heartbeat.memberEpoch() > 0 ->
                     new Growth(hasHadMembers, 0);
+            case ShareRequest.Beat beat when beat.topicNames() != null ->
+                    new Growth(hasHadMembers, 0);
+            case ShareRequest.Register _ -> new Growth(hasHadMembers, 0);
             case Join join -> new Growth(hasHadMembers, MEMBER_BYTES + bytesOf(join.protocols()));
             case Sync sync when !sync.assignments().isEmpty() ->
                     new Growth(

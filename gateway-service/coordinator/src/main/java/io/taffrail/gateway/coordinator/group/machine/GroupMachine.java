@@ -24,9 +24,17 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetExpiry;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetOpened;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetTimer;
+import io.taffrail.gateway.coordinator.group.share.ShareEntry;
+import io.taffrail.gateway.coordinator.group.share.ShareGroup;
+import io.taffrail.gateway.coordinator.group.share.ShareLimits;
+import io.taffrail.gateway.coordinator.group.share.ShareProtocol;
+import io.taffrail.gateway.coordinator.group.share.ShareRequest;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,10 +47,21 @@ public final class GroupMachine implements ShardMachine<GroupRequest<?>, GroupEn
     private final GroupDirectory directory;
     private final ClassicProtocol classic;
     private final ConsumerProtocol consumer;
+    private final ShareProtocol share;
     private final GroupOffsets offsets;
     private final OffsetExpiry expiry;
 
+    /** Share groups have the default settings. */
     public GroupMachine(Supplier<GroupSettings> settings) {
+        this(
+                settings,
+                groupId ->
+                        ShareLimits.of(EffectiveConfigs.ofCluster(MetadataImage.EMPTY), groupId));
+    }
+
+    public GroupMachine(
+            Supplier<GroupSettings> settings, Function<String, ShareLimits> shareLimits) {
+        share = new ShareProtocol(groups, shareLimits);
         classic = new ClassicProtocol(groups, settings);
         consumer =
                 new ConsumerProtocol(
@@ -54,7 +73,16 @@ public final class GroupMachine implements ShardMachine<GroupRequest<?>, GroupEn
 
     @Override
     public void handle(Call<? extends GroupRequest<?>> call, Turn<GroupEntry> turn) {
+        ShareGroup shared = share.find(call.request().groupId());
         switch (call.request()) {
+            case ShareRequest<?> request -> share.handle(call, request, turn);
+            case ClassicRequest.Join join when shared != null ->
+                    turn.refuse(
+                            call.replyTo(join),
+                            shared.mismatch(Rejection.INCONSISTENT_GROUP_PROTOCOL));
+            case ConsumerRequest<?> request when shared != null ->
+                    turn.refuse(
+                            call.replyTo(request), shared.mismatch(Rejection.GROUP_ID_NOT_FOUND));
             case ClassicRequest<?> request -> {
                 if (consumer.serves(request.groupId())) {
                     consumer.handleClassic(call, request, turn);
@@ -102,6 +130,7 @@ public final class GroupMachine implements ShardMachine<GroupRequest<?>, GroupEn
                 recount(classicTimer.groupId());
             }
             case ConsumerTimer consumerTimer -> consumer.expire(consumerTimer, turn);
+            case ShareProtocol.SessionEnds session -> share.expire(session, turn);
             case OffsetTimer _ -> expiry.expire(turn);
             default -> throw new IllegalArgumentException("no protocol sets " + timer);
         }
@@ -112,6 +141,7 @@ public final class GroupMachine implements ShardMachine<GroupRequest<?>, GroupEn
         switch (entry) {
             case ClassicEntry classicEntry -> classic.replay(classicEntry);
             case ConsumerEntry consumerEntry -> consumer.replay(consumerEntry);
+            case ShareEntry shareEntry -> share.replay(shareEntry);
             case OffsetCommitted committed -> offsets.replay(committed);
             case OffsetOpened opened -> offsets.replay(opened);
             default -> throw new IllegalArgumentException("no protocol writes " + entry);
@@ -122,6 +152,7 @@ public final class GroupMachine implements ShardMachine<GroupRequest<?>, GroupEn
     public void onLoaded(Turn<GroupEntry> turn) {
         classic.onLoaded(turn);
         consumer.onLoaded(turn);
+        share.onLoaded(turn);
         expiry.onLoaded(turn);
     }
 

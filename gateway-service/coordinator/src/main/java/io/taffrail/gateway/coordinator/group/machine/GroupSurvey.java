@@ -3,6 +3,7 @@ package io.taffrail.gateway.coordinator.group.machine;
 import io.taffrail.gateway.coordinator.group.Group;
 import io.taffrail.gateway.coordinator.group.Groups;
 import io.taffrail.gateway.coordinator.group.Membership;
+import io.taffrail.gateway.coordinator.group.share.ShareGroup;
 import io.taffrail.gateway.link.OwnGroups.OwnGroup;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -22,7 +23,10 @@ final class GroupSurvey {
     private GroupSurvey() {}
 
     static List<OwnGroup> of(Groups groups, MetadataImage image) {
-        return groups.all().stream().map(group -> of(group, image)).toList();
+        return groups.all().stream()
+                .filter(group -> !(group.membership() instanceof ShareGroup))
+                .map(group -> of(group, image))
+                .toList();
     }
 
     static List<GroupRebalances> rebalances(Groups groups, long nowMs) {

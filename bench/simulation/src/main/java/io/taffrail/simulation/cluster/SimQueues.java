@@ -1,0 +1,178 @@
+package io.taffrail.simulation.cluster;
+
+import io.taffrail.broker.partition.Acks;
+import io.taffrail.broker.partition.Partition;
+import io.taffrail.broker.partition.Partitions;
+import io.taffrail.broker.partition.PendingAppend;
+import io.taffrail.broker.queue.QueuePorts;
+import io.taffrail.broker.queue.Queues;
+import io.taffrail.broker.storage.validation.AppendOrigin;
+import io.taffrail.broker.storage.validation.AppendRequest;
+import io.taffrail.broker.storage.validation.AppendResult;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.memory.SharedPool;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.records.BatchReader;
+import io.taffrail.protocol.records.CorruptBatchException;
+import io.taffrail.protocol.records.DeadLetter;
+import io.taffrail.protocol.wire.QueueStateResult;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+
+/** The queues of the simulated brokers, and the messages between them. */
+final class SimQueues {
+
+    private static final long MS = 1_000_000;
+    private static final long TIMEOUT_MS = 1_500;
+
+    private final SimWorld world;
+    private final Consumer<DeadLetter> onDeadLetter;
+    private final Map<BrokerLife, Queues> byLife = new HashMap<>();
+
+    /**
+     * @param onDeadLetter told when one is replicated
+     */
+    SimQueues(SimWorld world, Consumer<DeadLetter> onDeadLetter) {
+        this.world = world;
+        this.onDeadLetter = onDeadLetter;
+    }
+
+    /**
+     * Sends a request, which can be lost, as can its response. Some overtake others, as after a
+     * reconnect.
+     */
+    <T> CompletableFuture<T> call(
+            int from,
+            SimProcess caller,
+            int to,
+            T timeout,
+            BiFunction<BrokerLife, Queues, CompletableFuture<T>> request) {
+        var response = new CompletableFuture<T>();
+        BrokerLife life = to < 1 ? null : world.broker(to).life();
+        caller.after((life == null ? 20 : TIMEOUT_MS) * MS, () -> response.complete(timeout));
+        if (life != null) {
+            long delayNs = world.random().nextInt(12) == 0 ? world.random().nextLong(300 * MS) : 0;
+            world.network()
+                    .send(
+                            from,
+                            to,
+                            life.process(),
+                            () ->
+                                    life.process()
+                                            .after(
+                                                    delayNs,
+                                                    () -> {
+                                                        Partitions partitions = life.partitions();
+                                                        if (partitions != null) {
+                                                            var unused =
+                                                                    request.apply(
+                                                                                    life,
+                                                                                    byLife
+                                                                                            .computeIfAbsent(
+                                                                                                    life,
+                                                                                                    _ ->
+                                                                                                            start(
+                                                                                                                    life,
+                                                                                                                    partitions)))
+                                                                            .thenAccept(result ->
+                                                                                    world.network()
+                                                                                            .send(
+                                                                                                    to,
+                                                                                                    from,
+                                                                                                    caller,
+                                                                                                    () ->
+                                                                                                            response
+                                                                                                                    .complete(
+                                                                                                                            result)));
+                                                        }
+                                                    }));
+        }
+        return response;
+    }
+
+    private Queues start(BrokerLife life, Partitions partitions) {
+        var queues =
+                new Queues(
+                        partitions,
+                        new QueuePorts(
+                                life.id(),
+                                world.broker(life.id()).clock(),
+                                life.link()::image,
+                                EffectiveConfigs::ofCluster,
+                                (to, change) ->
+                                        call(
+                                                life.id(),
+                                                life.process(),
+                                                to,
+                                                QueueStateResult.failed(
+                                                        Rejection.NETWORK_EXCEPTION, "no response"),
+                                                (_, other) -> other.store().serve(change)),
+                                () -> {},
+                                (topic, partition, batch) ->
+                                        call(
+                                                life.id(),
+                                                life.process(),
+                                                topic.partitions().get(partition).leader(),
+                                                Optional.of(
+                                                        new Rejected(
+                                                                Rejection.NETWORK_EXCEPTION,
+                                                                "no response")),
+                                                (other, _) ->
+                                                        append(other, topic, partition, batch)),
+                                SharedPool.unlimited()));
+        follow(life, queues, MetadataImage.EMPTY);
+        return queues;
+    }
+
+    /** The link has room for one listener, which the partitions use. */
+    private static void follow(BrokerLife life, Queues queues, MetadataImage known) {
+        MetadataImage image = life.link().image();
+        if (image != known) {
+            queues.follow(image);
+        }
+        life.process().after(20 * MS, () -> follow(life, queues, image));
+    }
+
+    private CompletableFuture<Optional<Rejected>> append(
+            BrokerLife life, TopicImage topic, int number, ByteBuffer batch) {
+        var done = new CompletableFuture<Optional<Rejected>>();
+        List<DeadLetter> letters = new ArrayList<>();
+        try (var reader = new BatchReader(1 << 20, 1 << 20)) {
+            reader.open(batch, 0);
+            while (reader.next()) {
+                letters.add(Objects.requireNonNull(DeadLetter.of(reader)));
+            }
+        } catch (CorruptBatchException e) {
+            throw new Violation("a dead letter is corrupt: %s", e);
+        }
+        Partition partition = Objects.requireNonNull(life.partitions()).find(topic.id(), number);
+        if (partition != null) {
+            partition.append(
+                    new PendingAppend(
+                            new AppendRequest(batch, AppendOrigin.CLIENT),
+                            Acks.ALL,
+                            world.scheduler().nowNs() + TIMEOUT_MS * MS,
+                            () -> {},
+                            result -> {
+                                if (result instanceof AppendResult.Refused refused) {
+                                    done.complete(Optional.of(refused.rejected()));
+                                } else {
+                                    letters.forEach(onDeadLetter);
+                                    done.complete(Optional.empty());
+                                }
+                            }));
+        }
+        return done;
+    }
+}

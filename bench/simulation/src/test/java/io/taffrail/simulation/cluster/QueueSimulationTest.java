@@ -1,0 +1,89 @@
+package io.taffrail.simulation.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.taffrail.simulation.BugHunt;
+import io.taffrail.simulation.MutantLoader;
+import io.taffrail.simulation.MutantLoader.Behaviour;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Whatever fails, a queue loses no record, repeats no confirmed one, and keeps keys in order. */
+class QueueSimulationTest {
+
+    private static final int SEEDS = 30;
+
+    @Test
+    void everyRecordIsAccountedForWhateverFails() {
+        run(Long.getLong("seed", 0), Integer.getInteger("seeds", SEEDS));
+    }
+
+    @Test
+    @Tag("swarm")
+    void everyRecordIsAccountedForInASwarm() {
+        run(SEEDS, Integer.getInteger("seeds", 5_000));
+    }
+
+    @Test
+    void aSeedGivesTheSameRunEachTime() {
+        assertThat(new QueueSimulation(11).run()).isEqualTo(new QueueSimulation(11).run());
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a record is retried without limit, state.SharePartition, isExhausted, NOTHING",
+        "a record does not wait for its key, state.Run, isNextOfItsKey, TRUE",
+        "any token settles a record, state.Run, isHeldBy, TRUE",
+        "locks never expire, state.SharePartition, expire, NOTHING",
+        "unfinished records are not restored, state.SharePartition, restore, NOTHING",
+        "the state log is not replayed, StateTable, replay, NOTHING",
+        "an outcome is confirmed before it is stored, QueueWrites, isStored, TRUE",
+    })
+    void findsPlantedBugs(String what, String className, String method, Behaviour behaviour)
+            throws Exception {
+        find(what, className, method, behaviour);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @Tag("swarm")
+    @CsvSource({
+        "a failed dead letter counts as written, DeadLetters, isWritten, TRUE",
+        "the next record of a key does not wait for the write, Queue, mustFollowStoredOutcomes, NOTHING",
+        "a late write replaces a newer one, StateTable, isNewer, TRUE",
+        "the state log is read before it is complete, StateTable, showsAll, TRUE",
+    })
+    void findsRarePlantedBugs(String what, String className, String method, Behaviour behaviour)
+            throws Exception {
+        find(what, className, method, behaviour);
+    }
+
+    private static void find(String what, String className, String method, Behaviour behaviour)
+            throws Exception {
+        BugHunt.in(
+                        QueueSimulation.class,
+                        new MutantLoader("broker.queue." + className, method, behaviour))
+                .mustFind(what, Integer.getInteger("seeds", 1_000));
+    }
+
+    private static void run(long first, int count) {
+        long records = 0;
+        long deadLetters = 0;
+        for (long seed = first; seed < first + count; seed++) {
+            var simulation = new QueueSimulation(seed);
+            try {
+                QueueSimulation.Tally tally = simulation.run();
+                records += tally.records();
+                deadLetters += tally.deadLetters();
+            } catch (Throwable failure) {
+                throw new AssertionError(
+                        "seed %d (%s): %s%n  replay: -Dtest=QueueSimulationTest#everyRecordIsAccountedForWhateverFails -Dseeds=1 -Dseed=%d"
+                                .formatted(seed, simulation, failure.getMessage(), seed),
+                        failure);
+            }
+        }
+        System.out.printf("%d seeds, %d records, %d dead letters%n", count, records, deadLetters);
+        assertThat(deadLetters).isPositive().isLessThan(records / 2);
+    }
+}

@@ -1,0 +1,99 @@
+package io.taffrail.broker.queue;
+
+import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.broker.storage.read.ReadResult.LogSlice;
+import io.taffrail.kernel.disk.AppendFile;
+import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.BatchReader;
+import io.taffrail.protocol.records.CorruptBatchException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Moves over the batches of a log view. It reads headers, and records only on request. */
+final class BatchCursor {
+
+    private static final int SLICE_BYTES = 1 << 20;
+    private static final int WINDOW_BYTES = 16 << 10;
+    private static final int SMALL_BATCH_BYTES = 2 << 10;
+
+    final BatchHeader header = new BatchHeader();
+
+    private final LogView log;
+    private final long endOffset;
+    private @Nullable AppendFile file;
+    private long sliceEnd;
+    private long position;
+    private ByteBuffer window = ByteBuffer.allocate(0);
+    private long windowAt;
+
+    BatchCursor(LogView log, long endOffset) {
+        this.log = log;
+        this.endOffset = endOffset;
+    }
+
+    /** Returns false if no readable batch contains the offset. */
+    boolean moveTo(long offset) throws IOException {
+        if (offset >= endOffset) {
+            return false;
+        }
+        if (file != null && offset >= header.baseOffset() && offset <= header.lastOffset()) {
+            return true;
+        }
+        if (file != null
+                && offset == header.nextOffset()
+                && position + header.sizeInBytes() < sliceEnd) {
+            readHeader(
+                    position + header.sizeInBytes(),
+                    header.sizeInBytes() < SMALL_BATCH_BYTES
+                            ? WINDOW_BYTES
+                            : BatchHeader.SIZE_BYTES);
+            return true;
+        }
+        if (!(log.read(offset, SLICE_BYTES, endOffset, true) instanceof LogSlice slice)
+                || slice.isEmpty()) {
+            return false;
+        }
+        file = slice.file();
+        sliceEnd = slice.position() + slice.sizeInBytes();
+        window = ByteBuffer.allocate(0);
+        readHeader(slice.position(), BatchHeader.SIZE_BYTES);
+        return true;
+    }
+
+    private void readHeader(long at, int aheadBytes) throws IOException {
+        if (at < windowAt || at + BatchHeader.SIZE_BYTES > windowAt + window.limit()) {
+            window =
+                    new Delivery.Region(
+                                    Objects.requireNonNull(file),
+                                    at,
+                                    (int) Math.min(aheadBytes, sliceEnd - at))
+                            .read();
+            windowAt = at;
+        }
+        position = at;
+        header.wrap(window, (int) (at - windowAt));
+    }
+
+    Delivery.Region region() {
+        return new Delivery.Region(Objects.requireNonNull(file), position, header.sizeInBytes());
+    }
+
+    @FunctionalInterface
+    interface Visitor {
+        void visit(BatchReader record) throws CorruptBatchException;
+    }
+
+    void forEachRecord(Visitor visitor) throws IOException {
+        // The batch passed the limits of its topic when it was appended.
+        try (var reader = new BatchReader(Integer.MAX_VALUE, Long.MAX_VALUE)) {
+            reader.open(region().read(), 0);
+            while (reader.next()) {
+                visitor.visit(reader);
+            }
+        } catch (CorruptBatchException e) {
+            throw new IOException(header + " is corrupt", e);
+        }
+    }
+}

@@ -1,0 +1,228 @@
+package io.taffrail.broker.queue;
+
+import io.taffrail.broker.queue.state.SharePartition.Archiving;
+import io.taffrail.broker.storage.read.LogView;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.ShareConfigs;
+import io.taffrail.kernel.config.TopicConfigs;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.records.BatchReader;
+import io.taffrail.protocol.records.BatchWriter;
+import io.taffrail.protocol.records.Compression;
+import io.taffrail.protocol.records.CorruptBatchException;
+import io.taffrail.protocol.records.DeadLetter;
+import io.taffrail.protocol.records.RecordHeader;
+import io.taffrail.protocol.wire.QueueKey;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the dead letters of one queue, one batch at a time. A failure is retried without limit.
+ */
+final class DeadLetters {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
+    private static final int RECORDS_MAX = 500;
+    private static final int BATCH_BYTES_MAX = 256 << 10;
+    private static final long RETRY_MS = 500;
+
+    private final Queues queues;
+    private final Queue queue;
+    private boolean isBusy;
+    private @Nullable String problem;
+
+    DeadLetters(Queues queues, Queue queue) {
+        this.queues = queues;
+        this.queue = queue;
+    }
+
+    @Nullable String problem() {
+        return problem;
+    }
+
+    /** The rejection is stored first, so a dead letter's record is never delivered again. */
+    void advance() {
+        List<Archiving> due = isBusy ? List.of() : queue.state().archiving(RECORDS_MAX);
+        if (!due.isEmpty()) {
+            isBusy = true;
+            queue.whenStored(error -> {
+                if (error == null) {
+                    write(due);
+                } else {
+                    retry(error.message());
+                }
+            });
+        }
+    }
+
+    private void write(List<Archiving> due) {
+        String name = queue.state().settings().deadLetterTopic();
+        if (name.isEmpty() || name.equals(queue.partition.id().topic())) {
+            finish(due, false);
+            return;
+        }
+        TopicImage topic = queues.ports.image().get().topic(name);
+        EffectiveConfigs configs = queues.configs();
+        if (topic == null || !configs.topicBoolean(name, ShareConfigs.DEAD_LETTER_ENABLE)) {
+            retry(
+                    "topic %s %s: it must exist with %s=true"
+                            .formatted(
+                                    name,
+                                    topic == null
+                                            ? "does not exist"
+                                            : "does not accept dead letters",
+                                    ShareConfigs.DEAD_LETTER_ENABLE));
+            return;
+        }
+        int bytesMax = configs.topicInt(name, TopicConfigs.MAX_MESSAGE_BYTES);
+        var batch = new BatchWriter(Compression.NONE, Math.min(bytesMax, BATCH_BYTES_MAX));
+        try {
+            fill(batch, due, bytesMax);
+        } catch (IOException e) {
+            queue.partition.onUnreadable(e);
+            retry(String.valueOf(e.getMessage()));
+            return;
+        }
+        List<Archiving> written = due.subList(0, batch.recordCount());
+        var unused =
+                queues.ports
+                        .producer()
+                        .append(
+                                topic,
+                                queue.key.partition() % topic.partitions().size(),
+                                batch.build())
+                        .thenAccept(error ->
+                                queue.partition
+                                        .loop()
+                                        .execute(() -> {
+                                            if (isWritten(error)) {
+                                                finish(written, true);
+                                            } else {
+                                                retry(error.orElseThrow().message());
+                                            }
+                                        }));
+    }
+
+    private static boolean isWritten(Optional<Rejected> error) {
+        return error.isEmpty();
+    }
+
+    /** Adds the first of the records, as many as fit. */
+    private void fill(BatchWriter batch, List<Archiving> due, int bytesMax) throws IOException {
+        LogView log = queue.view().log();
+        var cursor = new BatchCursor(log, log.endOffset());
+        boolean copies = queue.state().settings().copiesRecords();
+        while (batch.recordCount() < due.size()) {
+            int before = batch.recordCount();
+            Archiving next = due.get(before);
+            boolean[] isFound = {false};
+            if (copies && cursor.moveTo(next.offset())) {
+                cursor.forEachRecord(record -> {
+                    int at = batch.recordCount();
+                    if (at < due.size() && record.offset() == due.get(at).offset()) {
+                        isFound[0] = true;
+                        copy(batch, due.get(at), record, bytesMax);
+                    }
+                });
+            }
+            if (!isFound[0]) {
+                append(
+                        batch,
+                        null,
+                        null,
+                        headers(next, copies ? " (not copied: the record was deleted)" : ""));
+            }
+            if (batch.recordCount() == before) {
+                return;
+            }
+        }
+    }
+
+    private void copy(BatchWriter batch, Archiving letter, BatchReader record, int bytesMax)
+            throws CorruptBatchException {
+        List<RecordHeader> headers = new ArrayList<>();
+        record.forEachHeader((name, value) ->
+                headers.add(
+                        new RecordHeader(
+                                StandardCharsets.UTF_8.decode(name).toString(), bytes(value))));
+        headers.addAll(headers(letter, ""));
+        byte[] key = bytes(record.key());
+        byte[] value = bytes(record.value());
+        if (BatchWriter.sizeOfSingle(key, value, headers) <= bytesMax) {
+            append(batch, key, value, headers);
+        } else {
+            append(
+                    batch,
+                    null,
+                    null,
+                    headers(letter, " (not copied: the record exceeds max.message.bytes)"));
+        }
+    }
+
+    private void append(
+            BatchWriter batch,
+            byte @Nullable [] key,
+            byte @Nullable [] value,
+            List<RecordHeader> headers) {
+        batch.append(queues.ports.clock().nowMs(), key, value, headers);
+    }
+
+    private static byte @Nullable [] bytes(@Nullable ByteBuffer buffer) {
+        if (buffer == null) {
+            return null;
+        }
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(bytes);
+        return bytes;
+    }
+
+    private List<RecordHeader> headers(Archiving letter, String note) {
+        QueueKey key = queue.key;
+        return new DeadLetter(
+                        key.group(),
+                        queue.partition.id().topic(),
+                        key.topicId(),
+                        key.partition(),
+                        letter.offset(),
+                        letter.deliveries(),
+                        letter.reason() + note)
+                .headers();
+    }
+
+    private void finish(List<Archiving> done, boolean isWritten) {
+        problem = null;
+        done.forEach(each -> queue.state().archived(each.offset(), isWritten));
+        resume(0);
+    }
+
+    private void retry(String why) {
+        if (problem == null && queue.isOpen()) {
+            LOG.warn(
+                    "cannot write the dead letters of group {} in {}, and will retry: {}",
+                    queue.key.group(),
+                    queue.partition.id(),
+                    why);
+        }
+        problem = why;
+        resume(RETRY_MS);
+    }
+
+    private void resume(long delayMs) {
+        queue.partition
+                .loop()
+                .schedule(
+                        delayMs,
+                        () -> {
+                            isBusy = false;
+                            queue.step();
+                        });
+    }
+}

@@ -1,0 +1,32 @@
+package io.taffrail.broker.queue;
+
+import io.taffrail.protocol.records.BatchHeader;
+
+/** Decides when a batch is old enough for share.delivery.delay.ms. */
+final class DeliveryDelay {
+
+    // A producer's timestamp may lie in the future. Records are also due once this leader has seen
+    // them for the whole delay.
+    private long dueEnd;
+    private long seenEnd;
+    private long seenMs;
+
+    /** When the last batch that was too young is due, by the monotonic clock. */
+    long wakeMs = Long.MAX_VALUE;
+
+    boolean isDue(BatchHeader batch, long endOffset, long delayMs, long nowMs, long wallMs) {
+        if (seenEnd > dueEnd && nowMs - seenMs >= delayMs) {
+            dueEnd = seenEnd;
+        }
+        long ageMs = wallMs - batch.maxTimestamp();
+        if (delayMs == 0 || ageMs >= delayMs || batch.lastOffset() < dueEnd) {
+            return true;
+        }
+        if (batch.lastOffset() >= seenEnd) {
+            seenEnd = endOffset;
+            seenMs = nowMs;
+        }
+        wakeMs = Math.min(seenMs, nowMs - Math.max(0, ageMs)) + delayMs;
+        return false;
+    }
+}

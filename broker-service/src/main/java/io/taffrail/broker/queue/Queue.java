@@ -1,0 +1,385 @@
+package io.taffrail.broker.queue;
+
+import io.taffrail.broker.partition.Partition;
+import io.taffrail.broker.partition.PartitionView;
+import io.taffrail.broker.queue.state.Demand;
+import io.taffrail.broker.queue.state.QueueSettings;
+import io.taffrail.broker.queue.state.SharePartition;
+import io.taffrail.broker.queue.state.Snapshot;
+import io.taffrail.broker.queue.state.Totals;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.protocol.wire.QueueCounts;
+import io.taffrail.protocol.wire.QueueKey;
+import io.taffrail.protocol.wire.QueueResult;
+import io.taffrail.protocol.wire.QueueStateResult;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A loaded share-partition at its leader: the state machine, its writes, timers and waiting
+ * fetches.
+ */
+final class Queue {
+
+    private static final int QUEUE_BYTES = 2048;
+    private static final int RECORD_BYTES = 320;
+
+    /** What a queue can track even without memory, so that every queue makes progress. */
+    private static final int RECORDS_MIN = 64;
+
+    private static final long TIMER_MS_MAX = 1_000;
+
+    final QueueKey key;
+    final Partition partition;
+
+    private final Queues queues;
+    private final QueuePorts ports;
+    private final int leaderEpoch;
+    private final QueueWrites writes;
+    private final DeadLetters deadLetters;
+    private final EarliestTimer timer;
+    private final QueueGauge gauge = new QueueGauge();
+    private final DeliveryDelay delay = new DeliveryDelay();
+    private final Deque<QueueFetch> waiting = new ArrayDeque<>();
+    private final LinkedHashMap<String, Long> lastFetchMs = new LinkedHashMap<>();
+    private final Runnable wake = this::wake;
+    private SharePartition state;
+    private PartitionView view;
+    private Totals counted;
+
+    private long chargedBytes;
+    private int purgeAt;
+    private boolean isWatching;
+    private boolean isDeleted;
+    private boolean isClosed;
+
+    private long publishedMs = Long.MIN_VALUE;
+    private volatile @Nullable QueueCounts published;
+
+    Queue(Queues queues, QueueKey key, Partition partition, PartitionView view, Snapshot stored) {
+        this.queues = queues;
+        this.ports = queues.ports;
+        this.key = key;
+        this.partition = partition;
+        this.view = view;
+        this.leaderEpoch = view.leaderEpoch();
+        this.writes = new QueueWrites(partition.loop(), ports, this::write, this::onWritten);
+        this.deadLetters = new DeadLetters(queues, this);
+        this.timer = new EarliestTimer(partition.loop(), this::step);
+        this.state = restored(stored);
+        this.counted = state.totals();
+    }
+
+    private SharePartition restored(Snapshot stored) {
+        return new SharePartition(
+                stored,
+                view.log().leaderEpochs(),
+                view.log().endOffset(),
+                queues.settings(key.group()),
+                ports.stopwatchMs(),
+                ports.clock().nowMs());
+    }
+
+    SharePartition state() {
+        return state;
+    }
+
+    PartitionView view() {
+        return view;
+    }
+
+    boolean isOpen() {
+        return !isClosed;
+    }
+
+    /** The counts of about a second ago. Any thread. */
+    @Nullable QueueCounts published() {
+        return published;
+    }
+
+    /**
+     * Applies what time, the log and the settings have changed. Returns whether the queue can
+     * serve.
+     */
+    boolean refresh() {
+        PartitionView now = partition.view();
+        QueueSettings settings = queues.settings(key.group());
+        if (isClosed
+                || now == null
+                || !QueueLoad.leads(now, leaderEpoch)
+                || (settings.isOrdered() != state.settings().isOrdered() && writes.isIdle())) {
+            close();
+            return false;
+        }
+        view = now;
+        if (settings.isOrdered() == state.settings().isOrdered()) {
+            state.configure(settings);
+        }
+        state.expire(ports.stopwatchMs());
+        state.onLogStart(view.log().logStartOffset());
+        return !isDeleted;
+    }
+
+    void run(Consumer<Queue> task, Consumer<Rejected> failed) {
+        if (refresh()) {
+            task.accept(this);
+            step();
+        } else {
+            failed.accept(QueueLoad.notLeading(partition));
+        }
+    }
+
+    /** Does all that can be done now, and arranges to be called again. */
+    void step() {
+        if (!refresh()) {
+            return;
+        }
+        while (!waiting.isEmpty() && serve(waiting.element())) {
+            waiting.remove();
+        }
+        deadLetters.advance();
+        noteChange();
+        charge(QUEUE_BYTES + key.group().length() + (long) RECORD_BYTES * state.tracked());
+        // Published views come from this loop, so none is missed between the scan and here.
+        if (!isWatching && !waiting.isEmpty()) {
+            isWatching = true;
+            partition.pendingFetches().add(wake);
+        }
+        long nowMs = ports.stopwatchMs();
+        if (publishedMs + TIMER_MS_MAX <= nowMs) {
+            publishedMs = nowMs;
+            published = counts();
+        }
+        timer.at(Math.min(nowMs + TIMER_MS_MAX, Math.min(state.nextWakeMs(), delay.wakeMs)), nowMs);
+        delay.wakeMs = Long.MAX_VALUE;
+    }
+
+    private void wake() {
+        isWatching = false;
+        partition.loop().execute(this::step);
+    }
+
+    private void noteChange() {
+        if (state.takeChange()) {
+            writes.onChange();
+            queues.count(state.totals().minus(counted));
+            counted = state.totals();
+        }
+    }
+
+    private void charge(long bytes) {
+        ports.memory().add(bytes - chargedBytes);
+        chargedBytes = bytes;
+    }
+
+    private int affordable() {
+        return Math.clamp(
+                ports.memory().freeBytes() / RECORD_BYTES,
+                Math.max(0, RECORDS_MIN - state.tracked()),
+                Integer.MAX_VALUE);
+    }
+
+    void whenStored(Consumer<@Nullable Rejected> done) {
+        noteChange();
+        writes.whenStored(done);
+    }
+
+    private CompletableFuture<QueueStateResult> write() {
+        byte[] bytes =
+                isDeleted
+                        ? new byte[0]
+                        : state.snapshot(
+                                        view.log().leaderEpochs(),
+                                        ports.stopwatchMs(),
+                                        ports.clock().nowMs())
+                                .toBytes();
+        return queues.store().send(key, false, leaderEpoch, bytes);
+    }
+
+    private void onWritten(@Nullable Rejected error) {
+        if (error == null
+                ? isDeleted && writes.isIdle()
+                : error.reason() == Rejection.FENCED_LEADER_EPOCH) {
+            close();
+        } else {
+            step();
+        }
+    }
+
+    void fetch(QueueFetch fetch) {
+        long nowMs = ports.stopwatchMs();
+        if (fetch.isOfMember) {
+            lastFetchMs.putLast(fetch.demand.holder(), nowMs);
+        }
+        while (!lastFetchMs.isEmpty()
+                && nowMs - lastFetchMs.firstEntry().getValue() > state.settings().lockMs()) {
+            lastFetchMs.pollFirstEntry();
+        }
+        if (waiting.size() > purgeAt) {
+            waiting.removeIf(each -> each.remaining() == null);
+            purgeAt = 2 * waiting.size();
+        }
+        Rejected failure = writes.failure();
+        if (failure != null && !fetch.isOfMember && fetch.demand.recordsMax() > 0) {
+            fetch.fail(key, failure);
+        }
+        waiting.add(fetch);
+        step();
+    }
+
+    /** Returns false if the fetch must keep waiting. */
+    private boolean serve(QueueFetch fetch) {
+        Demand demand = fetch.remaining();
+        if (demand == null) {
+            return true;
+        }
+        if (!state.canAcquire() || writes.failure() != null) {
+            return false;
+        }
+        int members = Math.max(1, lastFetchMs.size());
+        QueueSettings settings = state.settings();
+        var scan =
+                new QueueScan(
+                        state,
+                        view,
+                        delay,
+                        affordable(),
+                        ports.stopwatchMs(),
+                        ports.clock().nowMs());
+        Delivery delivery = null;
+        try {
+            if (scan.prepare(
+                    settings.isOrdered()
+                            ? Math.clamp(
+                                    (long) demand.recordsMax() * members, 1, settings.locksMax())
+                            : 1)) {
+                if (demand.recordsMax() == 0) {
+                    fetch.expire();
+                    return true;
+                }
+                delivery = new Delivery(state.begin(demand, members), new ArrayList<>());
+                scan.collect(delivery, demand.bytesMax(), demand.equals(fetch.demand));
+            }
+        } catch (IOException e) {
+            partition.onUnreadable(e);
+            if (delivery == null || delivery.regions().isEmpty()) {
+                fetch.fail(
+                        key,
+                        new Rejected(
+                                Rejection.KAFKA_STORAGE_ERROR,
+                                partition.id() + " cannot be read: " + e.getMessage()));
+                return true;
+            }
+        }
+        if (delivery == null || delivery.regions().isEmpty()) {
+            if (scan.isInterrupted()) {
+                timer.at(ports.stopwatchMs(), ports.stopwatchMs());
+            }
+            return !demand.equals(fetch.demand);
+        }
+        deliver(fetch, demand, delivery);
+        return true;
+    }
+
+    private void deliver(QueueFetch fetch, Demand demand, Delivery delivery) {
+        if (!fetch.offer(demand, delivery)) {
+            giveBack(demand.holder(), delivery);
+            return;
+        }
+        Consumer<@Nullable Rejected> confirm =
+                error -> {
+                    if (error == null) {
+                        queues.countDelivered(delivery.acquired().records());
+                        partition.traffic().onFetched(false, false, delivery.sizeBytes());
+                    } else {
+                        giveBack(demand.holder(), delivery);
+                    }
+                    fetch.confirm(
+                            new QueueFetch.Result(key, error == null ? delivery : null, error));
+                };
+        if (!writes.hasLease()) {
+            writes.onChange();
+            whenStored(confirm);
+        } else if (mustFollowStoredOutcomes()) {
+            whenStored(confirm);
+        } else {
+            confirm.accept(null);
+        }
+    }
+
+    /** Otherwise a new leader could deliver a record again after the next one of its key. */
+    private boolean mustFollowStoredOutcomes() {
+        return state.settings().isOrdered();
+    }
+
+    void giveBack(String holder, Delivery delivery) {
+        delivery.acquired()
+                .returns()
+                .forEach(each -> state.applyToHeld(holder, each, ports.stopwatchMs()));
+    }
+
+    void releaseAll(String holder) {
+        lastFetchMs.remove(holder);
+        state.releaseAll(holder, ports.stopwatchMs());
+    }
+
+    QueueResult redrive(long offset) {
+        return offset < view.log().logStartOffset()
+                ? QueueResult.failed(
+                        Rejection.OFFSET_OUT_OF_RANGE,
+                        "offset %d of %s was deleted: produce the dead letter's copy instead"
+                                .formatted(offset, partition.id()))
+                : state.redrive(offset, affordable() > 0);
+    }
+
+    QueueResult reset(long offset) {
+        if (offset < 0 || offset > view.highWatermark()) {
+            return QueueResult.failed(
+                    Rejection.OFFSET_OUT_OF_RANGE,
+                    "offset %d is outside %s: use %d to %d"
+                            .formatted(
+                                    offset,
+                                    partition.id(),
+                                    view.log().logStartOffset(),
+                                    view.highWatermark()));
+        }
+        state =
+                restored(
+                        Snapshot.startingAt(
+                                Math.max(offset, view.log().logStartOffset()),
+                                view.log().leaderEpochs(),
+                                ports.clock().nowMs()));
+        counted = state.totals();
+        writes.onChange();
+        return QueueResult.DONE;
+    }
+
+    void delete() {
+        isDeleted = true;
+        writes.onChange();
+    }
+
+    private void close() {
+        if (!isClosed) {
+            isClosed = true;
+            queues.open.remove(key, this);
+            partition.pendingFetches().remove(wake);
+            charge(0);
+            Rejected reason = QueueLoad.notLeading(partition);
+            writes.close(reason);
+            waiting.forEach(fetch -> fetch.fail(key, reason));
+            waiting.clear();
+        }
+    }
+
+    QueueCounts counts() {
+        return gauge.counts(this, ports.clock().nowMs(), deadLetters.problem());
+    }
+}

@@ -1,0 +1,140 @@
+package io.taffrail.broker.queue;
+
+import io.taffrail.broker.queue.state.Demand;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.protocol.wire.QueueKey;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request for records from several partitions. It visits them in turn, and waits at all of them
+ * if none has records. Any thread.
+ */
+public final class QueueFetch {
+
+    /** A delivery or an error. */
+    public record Result(QueueKey key, @Nullable Delivery delivery, @Nullable Rejected error) {}
+
+    final Demand demand;
+
+    /** Whether it comes from a group member, and so counts when locks are divided. */
+    final boolean isOfMember;
+
+    private final Queues queues;
+    private final CompletableFuture<List<Result>> done = new CompletableFuture<>();
+    private final List<Result> results = new ArrayList<>();
+    private int records;
+    private int bytes;
+    private int loading;
+    private int unconfirmed;
+    private boolean hasVisitedAll;
+    private boolean isExpired;
+    private boolean isClosed;
+
+    /**
+     * @param demand with 0 records, the fetch only waits until records are available
+     */
+    public QueueFetch(Queues queues, Demand demand, boolean isOfMember) {
+        this.queues = queues;
+        this.demand = demand;
+        this.isOfMember = isOfMember;
+    }
+
+    public CompletableFuture<List<Result>> begin(List<QueueKey> keys) {
+        visit(keys.iterator());
+        return done;
+    }
+
+    private void visit(Iterator<QueueKey> keys) {
+        while (keys.hasNext() && remaining() != null) {
+            QueueKey key = keys.next();
+            update(() -> loading++);
+            Runnable visited = () -> update(() -> loading--);
+            // A partition that must load its state does not delay the others.
+            boolean isPosted =
+                    queues.submit(
+                            key,
+                            isOfMember ? Creation.LATEST : Creation.NONE,
+                            queue -> {
+                                queue.fetch(this);
+                                visited.run();
+                            },
+                            error -> {
+                                fail(key, error);
+                                visited.run();
+                            },
+                            () -> visit(keys));
+            if (isPosted) {
+                return;
+            }
+        }
+        update(() -> hasVisitedAll = true);
+    }
+
+    /** Stops waiting for new records. The result still covers every partition. */
+    public void expire() {
+        update(() -> isExpired = true);
+    }
+
+    /** What is still wanted, or null. */
+    synchronized @Nullable Demand remaining() {
+        if (isClosed
+                || (records > 0
+                        && (records >= demand.recordsMax() || bytes >= demand.bytesMax()))) {
+            return null;
+        }
+        return records == 0
+                ? demand
+                : new Demand(
+                        demand.holder(),
+                        demand.recordsMax() - records,
+                        demand.isStrict(),
+                        demand.bytesMax() - bytes,
+                        demand.lockMs());
+    }
+
+    /**
+     * Reserves room for a delivery, which {@link #confirm} must follow.
+     *
+     * @param basis what {@link #remaining} returned before the records were acquired
+     */
+    synchronized boolean offer(Demand basis, Delivery delivery) {
+        if (!basis.equals(remaining())) {
+            return false;
+        }
+        records += delivery.acquired().records();
+        bytes += delivery.sizeBytes();
+        unconfirmed++;
+        return true;
+    }
+
+    void confirm(Result result) {
+        update(() -> {
+            unconfirmed--;
+            results.add(result);
+        });
+    }
+
+    void fail(QueueKey key, Rejected error) {
+        update(() -> results.add(new Result(key, null, error)));
+    }
+
+    private void update(Runnable change) {
+        List<Result> finished = null;
+        synchronized (this) {
+            change.run();
+            isClosed |=
+                    hasVisitedAll
+                            && (records > 0 || (loading == 0 && (isExpired || !results.isEmpty())));
+            if (isClosed && unconfirmed == 0) {
+                finished = List.copyOf(results);
+            }
+        }
+        if (finished != null) {
+            done.complete(finished);
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.taffrail.broker.queue;
+
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.memory.SharedPool;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.wire.QueueStateChange;
+import io.taffrail.protocol.wire.QueueStateResult;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * What queues need from their broker. Every future completes, normally and within a few seconds.
+ *
+ * @param toBroker sends a change to the leader of its state partition
+ * @param createStateTopic may be called repeatedly
+ */
+public record QueuePorts(
+        int localId,
+        Clock clock,
+        Supplier<MetadataImage> image,
+        Function<MetadataImage, EffectiveConfigs> configs,
+        BiFunction<Integer, QueueStateChange, CompletableFuture<QueueStateResult>> toBroker,
+        Runnable createStateTopic,
+        Producer producer,
+        SharedPool memory) {
+
+    /** Appends with acks=all. The result is empty on success. */
+    @FunctionalInterface
+    public interface Producer {
+        CompletableFuture<Optional<Rejected>> append(
+                TopicImage topic, int partition, ByteBuffer batch);
+    }
+
+    long stopwatchMs() {
+        return Math.floorDiv(clock.nanoTime(), 1_000_000);
+    }
+}

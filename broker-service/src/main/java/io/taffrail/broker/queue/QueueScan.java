@@ -1,0 +1,167 @@
+package io.taffrail.broker.queue;
+
+import io.taffrail.broker.partition.PartitionView;
+import io.taffrail.broker.queue.state.QueueSettings;
+import io.taffrail.broker.queue.state.SharePartition;
+import io.taffrail.broker.storage.read.AbortedBatches;
+import io.taffrail.protocol.records.BatchHeader;
+import io.taffrail.protocol.records.KeyHash;
+import java.io.IOException;
+
+/** One pass over the log, which tells the state machine what is there and collects a delivery. */
+final class QueueScan {
+
+    /** Limits how long one pass occupies the partition's loop. */
+    private static final int WORK_BYTES_MAX = 8 << 20;
+
+    private static final int HEADER_WORK_BYTES = 1 << 10;
+
+    /** With ordering per key, a batch is not decoded for fewer records. */
+    private static final int DECODED_RECORDS_MIN = 32;
+
+    private final SharePartition state;
+    private final QueueSettings settings;
+    private final DeliveryDelay delay;
+    private final BatchCursor cursor;
+    private final BatchHeader batch;
+    private final AbortedBatches aborted;
+    private final long endOffset;
+    private final long nowMs;
+    private final long wallMs;
+    private int affordable;
+    private long workBytes;
+
+    /**
+     * @param affordable how many more records fit into memory
+     */
+    QueueScan(
+            SharePartition state,
+            PartitionView view,
+            DeliveryDelay delay,
+            int affordable,
+            long nowMs,
+            long wallMs) {
+        this.state = state;
+        this.settings = state.settings();
+        this.delay = delay;
+        this.endOffset = endOffset(view, settings);
+        this.cursor = new BatchCursor(view.log(), endOffset);
+        this.batch = cursor.header;
+        this.aborted = new AbortedBatches(view.log());
+        this.affordable = affordable;
+        this.nowMs = nowMs;
+        this.wallMs = wallMs;
+    }
+
+    static long endOffset(PartitionView view, QueueSettings settings) {
+        return settings.isReadCommitted() ? view.lastStableOffset() : view.highWatermark();
+    }
+
+    /** Whether the pass ended early, so that another may find more. */
+    boolean isInterrupted() {
+        return workBytes > WORK_BYTES_MAX;
+    }
+
+    /** Reads ahead until that many records are ready, and returns whether any can be acquired. */
+    boolean prepare(long wanted) throws IOException {
+        while (!isInterrupted()) {
+            long unknown = state.firstUnknownKey();
+            if (unknown != SharePartition.NONE) {
+                if (!cursor.moveTo(unknown)) {
+                    return false;
+                }
+                examine();
+            } else if (state.ready() >= wanted || !admit()) {
+                break;
+            }
+        }
+        return state.ready() > 0 && state.firstUnknownKey() == SharePartition.NONE;
+    }
+
+    /** Fills the delivery. Even after an exception, it lists all that was locked. */
+    void collect(Delivery delivery, int bytesMax, boolean needsOneBatch) throws IOException {
+        long next = 0;
+        long bytes = 0;
+        while (delivery.acquired().wantsMore() && (bytes == 0 || !isInterrupted())) {
+            long offset = state.firstReady(next);
+            if (offset == SharePartition.NONE) {
+                if (settings.isOrdered()
+                        || isInterrupted()
+                        || state.frontier() < next
+                        || !admit()) {
+                    return;
+                }
+                continue;
+            }
+            if (!cursor.moveTo(offset)
+                    || (bytes + batch.sizeInBytes() > bytesMax && !(needsOneBatch && bytes == 0))) {
+                return;
+            }
+            if (!settings.isOrdered() && state.frontier() <= batch.lastOffset()) {
+                admit();
+            }
+            examine();
+            if (state.acquire(delivery.acquired(), offset, batch.lastOffset(), nowMs)) {
+                delivery.add(cursor.region());
+                bytes += batch.sizeInBytes();
+            }
+            next = batch.nextOffset();
+        }
+    }
+
+    /** Advances the frontier within its batch, and returns whether it moved. */
+    private boolean admit() throws IOException {
+        long from = state.frontier();
+        if (!cursor.moveTo(from)) {
+            return false;
+        }
+        workBytes += HEADER_WORK_BYTES;
+        if (hasNothingToDeliver()) {
+            state.skip(from, batch.lastOffset());
+            return true;
+        }
+        long left = batch.nextOffset() - from;
+        int count = (int) Math.min(left, Math.min(state.room(), affordable));
+        if (count < Math.min(left, settings.isOrdered() ? DECODED_RECORDS_MIN : 1)
+                || !delay.isDue(batch, endOffset, settings.delayMs(), nowMs, wallMs)) {
+            return false;
+        }
+        affordable -= count;
+        state.admit(from + count);
+        return true;
+    }
+
+    private boolean hasNothingToDeliver() throws IOException {
+        return batch.isControl()
+                || batch.recordCount() == 0
+                || (settings.isReadCommitted() && aborted.contain(batch));
+    }
+
+    /** Learns missing keys, and finishes the offsets that compaction has removed. */
+    private void examine() throws IOException {
+        if (hasNothingToDeliver()) {
+            state.skip(batch.baseOffset(), batch.lastOffset());
+            return;
+        }
+        if (batch.recordCount() > batch.lastOffsetDelta()
+                && state.firstUnknownKey() == SharePartition.NONE) {
+            return;
+        }
+        workBytes += batch.sizeInBytes();
+        long[] expected = {batch.baseOffset()};
+        cursor.forEachRecord(record -> {
+            skipGap(expected[0], record.offset());
+            expected[0] = record.offset() + 1;
+            if (state.isKeyUnknown(record.offset())) {
+                state.setKey(record.offset(), record.hasKey() ? KeyHash.of(record) : null);
+            }
+        });
+        skipGap(expected[0], batch.nextOffset());
+    }
+
+    private void skipGap(long first, long end) {
+        if (first < end) {
+            state.skip(first, end - 1);
+        }
+    }
+}

@@ -1,0 +1,285 @@
+package io.taffrail.broker.queue;
+
+import io.taffrail.broker.partition.Partition;
+import io.taffrail.broker.partition.PartitionId;
+import io.taffrail.broker.partition.Partitions;
+import io.taffrail.broker.queue.state.Acknowledgement;
+import io.taffrail.broker.queue.state.QueueSettings;
+import io.taffrail.broker.queue.state.Totals;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.QueueStateTopic;
+import io.taffrail.protocol.wire.QueueCommand;
+import io.taffrail.protocol.wire.QueueCommand.Action;
+import io.taffrail.protocol.wire.QueueCommand.Item;
+import io.taffrail.protocol.wire.QueueCounts;
+import io.taffrail.protocol.wire.QueueKey;
+import io.taffrail.protocol.wire.QueueResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queues of the partitions that this broker leads. A queue is loaded by its first request. Any
+ * thread.
+ */
+public final class Queues {
+
+    private static final int SETTINGS_CACHED_MAX = 10_000;
+
+    /** A loaded queue, for metrics. */
+    public record Status(String group, PartitionId partition, QueueCounts counts) {}
+
+    private record Known(
+            MetadataImage image, EffectiveConfigs configs, Map<String, QueueSettings> ofGroups) {}
+
+    final QueuePorts ports;
+
+    // Each entry belongs to its partition's loop.
+    final Map<QueueKey, Queue> open = new ConcurrentHashMap<>();
+    final Map<QueueKey, QueueLoad> loads = new ConcurrentHashMap<>();
+
+    private final Partitions partitions;
+    private final StateStore store;
+    private final LongAdder delivered = new LongAdder();
+    private final AtomicReference<Totals> totals = new AtomicReference<>(Totals.NONE);
+    private volatile @Nullable Known known;
+    private MetadataImage followed = MetadataImage.EMPTY;
+
+    public Queues(Partitions partitions, QueuePorts ports) {
+        this.partitions = partitions;
+        this.ports = ports;
+        this.store = new StateStore(partitions, ports);
+    }
+
+    /** Called by one thread, after the partitions have been given the image. */
+    public void follow(MetadataImage image) {
+        store.onMetadata(!image.hasSameTopics(followed));
+        followed = image;
+        open.values().forEach(queue -> queue.partition.loop().execute(queue::step));
+    }
+
+    public StateStore store() {
+        return store;
+    }
+
+    public MetadataImage image() {
+        return ports.image().get();
+    }
+
+    private Known known() {
+        Known now = known;
+        MetadataImage image = image();
+        if (now == null || now.image != image || now.ofGroups.size() > SETTINGS_CACHED_MAX) {
+            now = new Known(image, ports.configs().apply(image), new ConcurrentHashMap<>());
+            known = now;
+        }
+        return now;
+    }
+
+    public EffectiveConfigs configs() {
+        return known().configs;
+    }
+
+    public QueueSettings settings(String group) {
+        Known now = known();
+        return now.ofGroups.computeIfAbsent(group, _ -> QueueSettings.of(now.configs, group));
+    }
+
+    /**
+     * Runs the task on the partition's loop once the queue is loaded, or reports why it cannot.
+     *
+     * @param afterwards runs on that loop when the task has run or has begun to wait
+     * @return false if it failed at once, without {@code afterwards}
+     */
+    boolean submit(
+            QueueKey key,
+            Creation creation,
+            Consumer<Queue> task,
+            Consumer<Rejected> failed,
+            Runnable afterwards) {
+        Partition partition = partitions.find(key.topicId(), key.partition());
+        if (partition == null) {
+            failed.accept(
+                    new Rejected(
+                            partitions.absence(key.topicId(), key.partition()),
+                            "partition %d of topic %s is not on this broker"
+                                    .formatted(key.partition(), key.topicId())));
+            return false;
+        }
+        partition
+                .loop()
+                .execute(() -> {
+                    Queue queue = open.get(key);
+                    if (queue != null && (queue.refresh() || queue.isOpen())) {
+                        queue.run(task, failed);
+                    } else {
+                        loads.computeIfAbsent(key, _ -> new QueueLoad(this, key, partition))
+                                .add(creation, task, failed);
+                    }
+                    afterwards.run();
+                });
+        return true;
+    }
+
+    /** Completes when the outcome is replicated. */
+    private CompletableFuture<QueueResult> change(
+            QueueKey key, Creation creation, Function<Queue, QueueResult> change) {
+        var done = new CompletableFuture<QueueResult>();
+        submit(
+                key,
+                creation,
+                queue -> {
+                    QueueResult result = change.apply(queue);
+                    if (result.error() != null || result.counts() != null) {
+                        done.complete(result);
+                    } else {
+                        queue.whenStored(error ->
+                                done.complete(error == null ? result : QueueResult.failed(error)));
+                    }
+                },
+                error -> done.complete(QueueResult.failed(error)),
+                () -> {});
+        return done;
+    }
+
+    /** Applies all of a member's acknowledgements in one partition, or none. */
+    public CompletableFuture<QueueResult> acknowledge(
+            QueueKey key, String holder, List<Acknowledgement> acknowledgements) {
+        return change(
+                key,
+                Creation.NONE,
+                queue -> {
+                    Rejected error =
+                            queue.state()
+                                    .acknowledge(holder, acknowledgements, ports.stopwatchMs());
+                    return error == null ? QueueResult.DONE : QueueResult.failed(error);
+                });
+    }
+
+    /** The member's session has ended. */
+    public void releaseAll(QueueKey key, String holder) {
+        ifOpen(key, queue -> queue.releaseAll(holder));
+    }
+
+    /** The delivery was never sent. */
+    public void giveBack(QueueKey key, String holder, Delivery delivery) {
+        ifOpen(key, queue -> queue.giveBack(holder, delivery));
+    }
+
+    private void ifOpen(QueueKey key, Consumer<Queue> task) {
+        Queue queue = open.get(key);
+        if (queue != null) {
+            queue.partition.loop().execute(() -> queue.run(task, _ -> {}));
+        }
+    }
+
+    /** One result for each item. */
+    public CompletableFuture<List<QueueResult>> execute(QueueCommand command) {
+        Rejected unsupported = QueueStateTopic.unsupported(image());
+        Rejected objection = unsupported != null ? unsupported : command.objection();
+        List<CompletableFuture<QueueResult>> results =
+                command.items().stream()
+                        .map(item ->
+                                objection != null
+                                        ? CompletableFuture.completedFuture(
+                                                QueueResult.failed(objection))
+                                        : execute(command, item))
+                        .toList();
+        return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> results.stream().map(CompletableFuture::join).toList());
+    }
+
+    private CompletableFuture<QueueResult> execute(QueueCommand command, Item item) {
+        var key = new QueueKey(command.group(), command.topicId(), item.partition());
+        return switch (command.action()) {
+            case DESCRIBE ->
+                    change(
+                            key,
+                            Creation.NONE,
+                            queue -> new QueueResult(null, false, queue.counts()));
+            case CREATE -> change(key, Creation.EARLIEST, _ -> QueueResult.DONE);
+            case RESET -> change(key, Creation.EARLIEST, queue -> queue.reset(item.offset()));
+            case DELETE -> delete(key);
+            case REDRIVE -> change(key, Creation.NONE, queue -> queue.redrive(item.offset()));
+            case ACCEPT, RELEASE, RETURN, REJECT, RENEW -> {
+                var asked =
+                        new Acknowledgement(
+                                item.offset(),
+                                item.offset(),
+                                Acknowledgement.Type.valueOf(command.action().name()),
+                                command.millis(),
+                                command.action() == Action.REJECT ? command.reason() : null);
+                yield change(
+                        key,
+                        Creation.NONE,
+                        queue ->
+                                queue.state()
+                                        .settle(
+                                                QueueCommand.holder(item.token()),
+                                                asked,
+                                                ports.stopwatchMs()));
+            }
+        };
+    }
+
+    private CompletableFuture<QueueResult> delete(QueueKey key) {
+        return change(
+                        key,
+                        Creation.NONE,
+                        queue -> {
+                            queue.delete();
+                            return QueueResult.DONE;
+                        })
+                .thenApply(result ->
+                        result.hasFailedWith(Rejection.GROUP_ID_NOT_FOUND)
+                                ? QueueResult.UNCHANGED
+                                : result)
+                .thenCompose(result ->
+                        result.error() != null || key.partition() > 0
+                                ? CompletableFuture.completedFuture(result)
+                                : store.send(key.wholeTopic(), false, 0, new byte[0])
+                                        .thenApply(removed ->
+                                                removed.error() == null
+                                                        ? result
+                                                        : QueueResult.failed(removed.error())));
+    }
+
+    void count(Totals more) {
+        totals.accumulateAndGet(more, Totals::plus);
+    }
+
+    void countDelivered(int records) {
+        delivered.add(records);
+    }
+
+    /** Since the broker started. */
+    public Totals totals() {
+        return Objects.requireNonNull(totals.get());
+    }
+
+    public long delivered() {
+        return delivered.sum();
+    }
+
+    public List<Status> statuses() {
+        List<Status> all = new ArrayList<>();
+        open.forEach((key, queue) -> {
+            QueueCounts counts = queue.published();
+            if (counts != null) {
+                all.add(new Status(key.group(), queue.partition.id(), counts));
+            }
+        });
+        return all;
+    }
+}

@@ -1,0 +1,119 @@
+package io.taffrail.broker.queue.api;
+
+import io.taffrail.broker.queue.Queues;
+import io.taffrail.broker.queue.state.Acknowledgement;
+import io.taffrail.broker.queue.state.Acknowledgement.Type;
+import io.taffrail.kernel.access.Access;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.errors.ErrorTable;
+import io.taffrail.protocol.server.Exchange;
+import io.taffrail.protocol.wire.QueueKey;
+import io.taffrail.protocol.wire.QueueResult;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The acknowledgements of one ShareFetch or ShareAcknowledge request. */
+final class ShareAcknowledgements {
+
+    private static final List<Type> BY_CODE =
+            List.of(Type.GAP, Type.ACCEPT, Type.RELEASE, Type.REJECT, Type.RENEW);
+
+    private final boolean mayRenew;
+    private final Map<QueueKey, List<Acknowledgement>> byPartition = new LinkedHashMap<>();
+    private final Map<QueueKey, Rejected> invalid = new HashMap<>();
+
+    ShareAcknowledgements(boolean mayRenew) {
+        this.mayRenew = mayRenew;
+    }
+
+    boolean isEmpty() {
+        return byPartition.isEmpty();
+    }
+
+    /**
+     * @param types one for the whole range, or one for each offset
+     */
+    void add(QueueKey key, long first, long last, List<Byte> types) {
+        List<Acknowledgement> all = byPartition.computeIfAbsent(key, _ -> new ArrayList<>());
+        int codeMax = mayRenew ? 4 : 3;
+        if (first < 0
+                || first > last
+                || last == Long.MAX_VALUE
+                || (!all.isEmpty() && first <= all.getLast().last())
+                || (types.size() != 1 && types.size() != last - first + 1)
+                || types.stream().anyMatch(type -> type < 0 || type > codeMax)) {
+            invalid.put(
+                    key,
+                    new Rejected(
+                            Rejection.INVALID_REQUEST,
+                            "the acknowledgement of offsets %d to %d is invalid: send ascending ranges, each with one type or one per offset, from 0 to %d"
+                                    .formatted(first, last, codeMax)));
+            return;
+        }
+        for (int from = 0, to = 1; from < types.size(); to++) {
+            if (to == types.size() || !types.get(to).equals(types.get(from))) {
+                all.add(
+                        new Acknowledgement(
+                                first + from,
+                                to == types.size() ? last : first + to - 1,
+                                BY_CODE.get(types.get(from))));
+                from = to;
+            }
+        }
+    }
+
+    /** Checked for each request, because a session outlives a change of the ACLs. */
+    static @Nullable Rejected denial(Exchange exchange, Queues queues, QueueKey key) {
+        Access access = exchange.access();
+        TopicImage topic = access.isUnlimited() ? null : queues.image().topic(key.topicId());
+        if (access.isUnlimited()
+                || (topic != null
+                        && access.allows(Operation.READ, ResourceKind.TOPIC, topic.name()))) {
+            return null;
+        }
+        if (topic == null) {
+            return new Rejected(
+                    Rejection.UNKNOWN_TOPIC_ID, "there is no topic with id " + key.topicId());
+        }
+        exchange.noteLack();
+        return new Rejected(
+                Rejection.TOPIC_AUTHORIZATION_FAILED, "READ on the topic is required: add an ACL");
+    }
+
+    /** Completes when all are replicated or have failed. */
+    CompletableFuture<Map<QueueKey, QueueResult>> apply(
+            Exchange exchange, Queues queues, String holder) {
+        Map<QueueKey, QueueResult> results = new ConcurrentHashMap<>();
+        List<CompletableFuture<?>> running = new ArrayList<>();
+        byPartition.forEach((key, all) -> {
+            Rejected error =
+                    invalid.containsKey(key) ? invalid.get(key) : denial(exchange, queues, key);
+            if (error != null) {
+                results.put(key, QueueResult.failed(error));
+            } else {
+                running.add(
+                        queues.acknowledge(key, holder, all)
+                                .thenAccept(result -> results.put(key, result)));
+            }
+        });
+        return CompletableFuture.allOf(running.toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> results);
+    }
+
+    static short code(Rejected error) {
+        return ErrorTable.code(
+                error.reason() == Rejection.GROUP_ID_NOT_FOUND
+                        ? Rejection.INVALID_RECORD_STATE
+                        : error.reason());
+    }
+}

@@ -1,0 +1,319 @@
+package io.taffrail.broker.queue.api;
+
+import io.taffrail.broker.queue.Delivery;
+import io.taffrail.broker.queue.QueueFetch;
+import io.taffrail.broker.queue.Queues;
+import io.taffrail.broker.queue.state.Demand;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.errors.ErrorTable;
+import io.taffrail.protocol.server.ApiHandler;
+import io.taffrail.protocol.server.ApiRange;
+import io.taffrail.protocol.server.Exchange;
+import io.taffrail.protocol.wire.JoinedRecords;
+import io.taffrail.protocol.wire.QueueKey;
+import io.taffrail.protocol.wire.QueueResult;
+import io.taffrail.protocol.wire.RegionRecords;
+import io.taffrail.protocol.wire.SessionlessFetch;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData.AcquiredRecords;
+import org.apache.kafka.common.message.ShareFetchResponseData.PartitionData;
+import org.apache.kafka.common.message.ShareFetchResponseData.ShareFetchableTopicResponse;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.record.internal.BaseRecords;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * ShareFetch 1–2 (KIP-932; KIP-1206 acquire modes, KIP-1222 renewals), and {@link
+ * SessionlessFetch}.
+ */
+final class ShareFetchHandler implements ApiHandler {
+
+    private static final int BYTES_MAX = 55 << 20;
+    private static final int WAIT_MS_MAX = 60_000;
+
+    /**
+     * In record_limit mode, a consumer fetches from one broker at a time, so an empty one must not
+     * keep it.
+     */
+    private static final int ROTATING_WAIT_MS_MAX = 50;
+
+    private final int nodeId;
+    private final Queues queues;
+    private final ShareSessions sessions;
+    private final AtomicInteger rotation = new AtomicInteger();
+
+    ShareFetchHandler(int nodeId, Queues queues, ShareSessions sessions) {
+        this.nodeId = nodeId;
+        this.queues = queues;
+        this.sessions = sessions;
+    }
+
+    @Override
+    public ApiRange range() {
+        return ApiRange.of(ApiKeys.SHARE_FETCH, 1, 2);
+    }
+
+    @Override
+    public void handle(Exchange exchange) {
+        var request = exchange.request(ShareFetchRequestData.class);
+        var member =
+                new ShareSessions.Member(
+                        Objects.requireNonNullElse(request.groupId(), ""),
+                        Objects.requireNonNullElse(request.memberId(), ""));
+        SessionlessFetch sessionless = SessionlessFetch.of(request);
+        var acknowledgements = new ShareAcknowledgements(request.isRenewAck());
+        List<QueueKey> named = new ArrayList<>();
+        for (var topic : request.topics()) {
+            for (var partition : topic.partitions()) {
+                var key =
+                        new QueueKey(
+                                member.group(),
+                                Ids.java(topic.topicId()),
+                                partition.partitionIndex());
+                named.add(key);
+                partition
+                        .acknowledgementBatches()
+                        .forEach(each ->
+                                acknowledgements.add(
+                                        key,
+                                        each.firstOffset(),
+                                        each.lastOffset(),
+                                        each.acknowledgeTypes()));
+            }
+        }
+        Rejected objection = sessions.objection(member);
+        if (objection == null) {
+            objection =
+                    sessionless != null
+                            ? sessionless.objection()
+                            : enter(exchange, request, member, acknowledgements);
+        }
+        if (objection != null) {
+            exchange.respond(
+                    new ShareFetchResponseData()
+                            .setErrorCode(ErrorTable.code(objection.reason()))
+                            .setErrorMessage(objection.message()));
+            return;
+        }
+        List<QueueKey> keys =
+                new ArrayList<>(
+                        sessionless != null
+                                ? named
+                                : sessions.update(
+                                        member, named, forgotten(request, member.group())));
+        var acknowledged = acknowledgements.apply(exchange, queues, member.id());
+        boolean isClosing =
+                sessionless == null && request.shareSessionEpoch() == ShareSessions.CLOSE;
+        if (isClosing) {
+            sessions.close(member);
+        }
+        boolean fetches =
+                sessionless != null
+                        || (!isClosing && !request.isRenewAck() && request.maxRecords() > 0);
+        long lockMs =
+                sessionless == null || sessionless.lockMs() < 0
+                        ? queues.settings(member.group()).lockMs()
+                        : sessionless.lockMs();
+        var demand =
+                new Demand(
+                        member.id(),
+                        Math.max(0, request.maxRecords()),
+                        request.shareAcquireMode() == 1,
+                        exchange.isShortOfMemory() ? 0 : Math.min(request.maxBytes(), BYTES_MAX),
+                        lockMs);
+        var fetched =
+                fetches
+                        ? fetch(exchange, keys, demand, request.maxWaitMs(), sessionless == null)
+                        : CompletableFuture.completedFuture(List.<QueueFetch.Result>of());
+        var unused =
+                fetched.thenAcceptBothAsync(
+                        acknowledged,
+                        (results, acks) ->
+                                exchange.attempt(() ->
+                                        respond(
+                                                exchange,
+                                                demand,
+                                                named,
+                                                results,
+                                                acks,
+                                                sessionless == null)),
+                        exchange.executor());
+    }
+
+    private @Nullable Rejected enter(
+            Exchange exchange,
+            ShareFetchRequestData request,
+            ShareSessions.Member member,
+            ShareAcknowledgements acknowledgements) {
+        if (request.isRenewAck()
+                && (request.maxRecords()
+                                | request.maxBytes()
+                                | request.minBytes()
+                                | request.maxWaitMs())
+                        != 0) {
+            return new Rejected(
+                    Rejection.INVALID_REQUEST,
+                    "a request that renews locks cannot fetch: set its limits and its wait to 0");
+        }
+        if (request.shareSessionEpoch() != ShareSessions.OPEN) {
+            return sessions.resume(member, request.shareSessionEpoch());
+        }
+        return acknowledgements.isEmpty()
+                ? sessions.open(member, exchange)
+                : new Rejected(
+                        Rejection.INVALID_REQUEST,
+                        "a request with share session epoch 0 cannot acknowledge: open the session first");
+    }
+
+    private static List<QueueKey> forgotten(ShareFetchRequestData request, String group) {
+        return request.forgottenTopicsData().stream()
+                .flatMap(topic ->
+                        topic.partitions().stream()
+                                .map(each -> new QueueKey(group, Ids.java(topic.topicId()), each)))
+                .toList();
+    }
+
+    private CompletableFuture<List<QueueFetch.Result>> fetch(
+            Exchange exchange,
+            List<QueueKey> keys,
+            Demand demand,
+            int maxWaitMs,
+            boolean isOfMember) {
+        List<QueueFetch.Result> denied = new ArrayList<>();
+        keys.removeIf(key -> {
+            Rejected denial = ShareAcknowledgements.denial(exchange, queues, key);
+            return denial != null && denied.add(new QueueFetch.Result(key, null, denial));
+        });
+        Collections.rotate(keys, rotation.getAndIncrement());
+        var fetch = new QueueFetch(queues, demand, isOfMember);
+        int waitMs =
+                Math.min(
+                        maxWaitMs,
+                        isOfMember && demand.isStrict() && hasOtherLeaders(keys)
+                                ? ROTATING_WAIT_MS_MAX
+                                : WAIT_MS_MAX);
+        var done = fetch.begin(keys);
+        if (waitMs <= 0 || keys.isEmpty() || !denied.isEmpty()) {
+            fetch.expire();
+        } else {
+            var timeout =
+                    exchange.executor().schedule(fetch::expire, waitMs, TimeUnit.MILLISECONDS);
+            var unused = done.thenRun(() -> timeout.cancel(false));
+            exchange.onInterrupt(fetch::expire);
+        }
+        return denied.isEmpty()
+                ? done
+                : done.thenApply(
+                        results -> Stream.concat(results.stream(), denied.stream()).toList());
+    }
+
+    private boolean hasOtherLeaders(List<QueueKey> keys) {
+        return keys.stream()
+                .map(QueueKey::topicId)
+                .distinct()
+                .map(queues.image()::topic)
+                .anyMatch(topic ->
+                        topic != null
+                                && topic.partitions().stream()
+                                        .anyMatch(each -> each.leader() != nodeId));
+    }
+
+    private void respond(
+            Exchange exchange,
+            Demand demand,
+            List<QueueKey> named,
+            List<QueueFetch.Result> results,
+            Map<QueueKey, QueueResult> acknowledged,
+            boolean isOfMember) {
+        var response =
+                new ShareFetchResponseData().setAcquisitionLockTimeoutMs((int) demand.lockMs());
+        Map<QueueKey, PartitionData> parts = new HashMap<>();
+        Function<QueueKey, PartitionData> part =
+                key -> parts.computeIfAbsent(key, _ -> add(response, key));
+        named.forEach(key -> parts.computeIfAbsent(key, _ -> add(response, key)));
+        acknowledged.forEach((key, result) -> {
+            Rejected error = result.error();
+            if (error != null) {
+                part.apply(key)
+                        .setAcknowledgeErrorCode(ShareAcknowledgements.code(error))
+                        .setAcknowledgeErrorMessage(error.message());
+            }
+        });
+        for (QueueFetch.Result result : results) {
+            Delivery delivery = result.delivery();
+            Rejected error =
+                    delivery == null
+                            ? result.error()
+                            : ShareAcknowledgements.denial(exchange, queues, result.key());
+            PartitionData data = part.apply(result.key());
+            if (delivery != null && (error != null || !exchange.isConnected())) {
+                queues.giveBack(result.key(), demand.holder(), delivery);
+            } else if (delivery != null) {
+                data.setRecords(
+                        new JoinedRecords(
+                                delivery.regions().stream()
+                                        .<BaseRecords>map(each ->
+                                                new RegionRecords(
+                                                        Objects.requireNonNull(
+                                                                each.file().channelOrNull()),
+                                                        each.position(),
+                                                        each.sizeBytes()))
+                                        .toList()));
+                delivery.acquired()
+                        .ranges()
+                        .forEach(range ->
+                                data.acquiredRecords()
+                                        .add(
+                                                new AcquiredRecords()
+                                                        .setFirstOffset(range.first())
+                                                        .setLastOffset(range.last())
+                                                        .setDeliveryCount(
+                                                                (short) range.deliveryCount())));
+            }
+            if (error != null) {
+                // Kafka's consumer fails on fetch errors that it does not expect.
+                boolean isUnexpected =
+                        isOfMember
+                                && (error.reason() == Rejection.REQUEST_TIMED_OUT
+                                        || error.reason() == Rejection.GROUP_ID_NOT_FOUND);
+                data.setErrorCode(
+                                ErrorTable.code(
+                                        isUnexpected
+                                                ? Rejection.OFFSET_NOT_AVAILABLE
+                                                : error.reason()))
+                        .setErrorMessage(error.message());
+            }
+        }
+        exchange.respond(response);
+    }
+
+    private static PartitionData add(ShareFetchResponseData response, QueueKey key) {
+        var topic = response.responses().find(Ids.wire(key.topicId()));
+        if (topic == null) {
+            topic = new ShareFetchableTopicResponse().setTopicId(Ids.wire(key.topicId()));
+            response.responses().add(topic);
+        }
+        var data =
+                new PartitionData()
+                        .setPartitionIndex(key.partition())
+                        .setRecords(MemoryRecords.EMPTY);
+        data.currentLeader().setLeaderId(-1).setLeaderEpoch(-1);
+        topic.partitions().add(data);
+        return data;
+    }
+}

@@ -1,0 +1,139 @@
+package io.taffrail.broker.queue.api;
+
+import io.taffrail.broker.queue.Queues;
+import io.taffrail.kernel.config.ShareConfigs;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.memory.SharedPool;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.QueueStateTopic;
+import io.taffrail.protocol.server.Exchange;
+import io.taffrail.protocol.wire.QueueKey;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The share sessions of a broker. One that ends releases its member's records. Any thread. */
+final class ShareSessions {
+
+    static final int OPEN = 0;
+    static final int CLOSE = -1;
+
+    private static final int PARTITION_BYTES = 128;
+
+    record Member(String group, String id) {}
+
+    private static final class Session {
+        /**
+         * Also those that the member no longer fetches, which map to false: it may hold their
+         * records.
+         */
+        final Map<QueueKey, Boolean> partitions = new LinkedHashMap<>();
+
+        Object connection = "";
+        int epoch;
+    }
+
+    private final Queues queues;
+    private final SharedPool memory;
+    private final Map<Member, Session> sessions = new HashMap<>();
+    private final Set<Object> connections = new HashSet<>();
+
+    ShareSessions(Queues queues, SharedPool memory) {
+        this.queues = queues;
+        this.memory = memory;
+    }
+
+    /** Why the request cannot be served at all, or null. */
+    @Nullable Rejected objection(Member member) {
+        Rejected unsupported = QueueStateTopic.unsupported(queues.image());
+        return unsupported == null && (member.group.isEmpty() || member.id.isEmpty())
+                ? new Rejected(
+                        Rejection.INVALID_REQUEST,
+                        "the group id or the member id is empty: specify both")
+                : unsupported;
+    }
+
+    synchronized @Nullable Rejected open(Member member, Exchange exchange) {
+        int max = queues.configs().brokerInt(ShareConfigs.MAX_SESSIONS);
+        if (!sessions.containsKey(member) && (sessions.size() >= max || memory.isExhausted())) {
+            return new Rejected(
+                    Rejection.SHARE_SESSION_LIMIT_REACHED,
+                    "this broker has %d share sessions and cannot take more: increase %s (%d) or TAFFRAIL_HEAP"
+                            .formatted(sessions.size(), ShareConfigs.MAX_SESSIONS, max));
+        }
+        Session session = sessions.computeIfAbsent(member, _ -> new Session());
+        Object connection = List.of(exchange.peer(), exchange.local());
+        session.connection = connection;
+        session.epoch = 1;
+        session.partitions.replaceAll((_, _) -> false);
+        if (connections.add(connection)) {
+            exchange.onDisconnect(() -> onDisconnect(connection));
+        }
+        return null;
+    }
+
+    /** Checks and advances the epoch of a later request. */
+    synchronized @Nullable Rejected resume(Member member, int epoch) {
+        Session session = sessions.get(member);
+        if (session == null && epoch != OPEN) {
+            return new Rejected(
+                    Rejection.SHARE_SESSION_NOT_FOUND,
+                    "member " + member.id + " has no share session: fetch with epoch 0");
+        }
+        if (session == null || (epoch != CLOSE && epoch != session.epoch)) {
+            return new Rejected(
+                    Rejection.INVALID_SHARE_SESSION_EPOCH,
+                    "share session epoch " + epoch + " is not the next one: fetch with epoch 0");
+        }
+        session.epoch = session.epoch == Integer.MAX_VALUE ? 1 : session.epoch + 1;
+        return null;
+    }
+
+    /** Returns the partitions to fetch from. Those that do not exist are not remembered. */
+    synchronized List<QueueKey> update(
+            Member member, Collection<QueueKey> added, Collection<QueueKey> forgotten) {
+        Session session = sessions.get(member);
+        if (session == null) {
+            return new ArrayList<>();
+        }
+        int before = session.partitions.size();
+        added.forEach(key -> session.partitions.put(key, true));
+        forgotten.forEach(key -> session.partitions.replace(key, false));
+        List<QueueKey> fetched = new ArrayList<>();
+        session.partitions.forEach((key, isFetched) -> {
+            if (isFetched) {
+                fetched.add(key);
+            }
+        });
+        MetadataImage image = queues.image();
+        session.partitions
+                .keySet()
+                .removeIf(key -> image.partition(key.topicId(), key.partition()) == null);
+        memory.add((long) PARTITION_BYTES * (session.partitions.size() - before));
+        return fetched;
+    }
+
+    synchronized void close(Member member) {
+        Session session = sessions.remove(member);
+        if (session != null) {
+            memory.add((long) -PARTITION_BYTES * session.partitions.size());
+            session.partitions.keySet().forEach(key -> queues.releaseAll(key, member.id));
+        }
+    }
+
+    private synchronized void onDisconnect(Object connection) {
+        connections.remove(connection);
+        sessions.entrySet().stream()
+                .filter(each -> each.getValue().connection.equals(connection))
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(this::close);
+    }
+}

@@ -1,0 +1,148 @@
+package io.taffrail.broker.queue.api;
+
+import io.taffrail.broker.partition.Partitions;
+import io.taffrail.broker.queue.QueuePorts;
+import io.taffrail.broker.queue.Queues;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.memory.NodeMemory;
+import io.taffrail.kernel.metadata.Endpoint;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.metadata.QueueStateTopic;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.api.Listeners;
+import io.taffrail.protocol.api.TopicCreation;
+import io.taffrail.protocol.client.NodeAddress;
+import io.taffrail.protocol.client.NodeClient;
+import io.taffrail.protocol.errors.ErrorTable;
+import io.taffrail.protocol.link.ControllerLink;
+import io.taffrail.protocol.wire.QueueStateChange;
+import io.taffrail.protocol.wire.QueueStateRequest;
+import io.taffrail.protocol.wire.QueueStateResponse;
+import io.taffrail.protocol.wire.QueueStateResult;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+
+/** Connects a broker's queues to other brokers and the controller. */
+public final class WireQueuePorts {
+
+    /** Below the lanes of replication and transactions. Dead letters must not delay state. */
+    private static final int STATE_LANE = -20;
+
+    private static final int DEAD_LETTER_LANE = -21;
+    private static final int TIMEOUT_MS = 3_000;
+
+    private final NodeClient client;
+    private final ControllerLink link;
+    private final AtomicBoolean isCreating = new AtomicBoolean();
+
+    private WireQueuePorts(NodeClient client, ControllerLink link) {
+        this.client = client;
+        this.link = link;
+    }
+
+    /** The queues follow the link's images from now on. */
+    public static Queues start(
+            int nodeId,
+            Partitions partitions,
+            NodeClient client,
+            ControllerLink link,
+            Function<MetadataImage, EffectiveConfigs> configs,
+            Clock clock) {
+        var wire = new WireQueuePorts(client, link);
+        var queues =
+                new Queues(
+                        partitions,
+                        new QueuePorts(
+                                nodeId,
+                                clock,
+                                link::image,
+                                configs,
+                                wire::change,
+                                wire::createStateTopic,
+                                wire::produce,
+                                NodeMemory.OF_PROCESS.pool(NodeMemory.Use.QUEUE_STATE)));
+        link.listen(queues::follow);
+        return queues;
+    }
+
+    private void createStateTopic() {
+        if (isCreating.compareAndSet(false, true)) {
+            var unused =
+                    new TopicCreation(link)
+                            .create(List.of(QueueStateTopic.NAME))
+                            .whenComplete((_, _) -> isCreating.set(false));
+        }
+    }
+
+    private <T extends ApiMessage> CompletableFuture<T> send(
+            int brokerId, int lane, ApiMessage request, Class<T> type) {
+        NodeImage node = link.image().node(brokerId);
+        Endpoint at = node == null ? null : Listeners.kafkaEndpoint(node);
+        return at == null
+                ? CompletableFuture.failedFuture(new IOException("there is no leader"))
+                : client.send(
+                        new NodeAddress(at.host(), at.port()), lane, request, TIMEOUT_MS, type);
+    }
+
+    private CompletableFuture<QueueStateResult> change(int brokerId, QueueStateChange change) {
+        return send(brokerId, STATE_LANE, new QueueStateRequest(change), QueueStateResponse.class)
+                .thenApply(QueueStateResponse::result)
+                .exceptionally(failure ->
+                        QueueStateResult.failed(
+                                Rejection.NETWORK_EXCEPTION, String.valueOf(failure.getMessage())));
+    }
+
+    private CompletableFuture<Optional<Rejected>> produce(
+            TopicImage topic, int partition, ByteBuffer batch) {
+        var request = new ProduceRequestData().setAcks((short) -1).setTimeoutMs(TIMEOUT_MS);
+        request.topicData()
+                .add(
+                        new ProduceRequestData.TopicProduceData()
+                                .setName(topic.name())
+                                .setTopicId(Ids.wire(topic.id()))
+                                .setPartitionData(
+                                        List.of(
+                                                new ProduceRequestData.PartitionProduceData()
+                                                        .setIndex(partition)
+                                                        .setRecords(
+                                                                MemoryRecords.readableRecords(
+                                                                        batch)))));
+        return send(
+                        topic.partitions().get(partition).leader(),
+                        DEAD_LETTER_LANE,
+                        request,
+                        ProduceResponseData.class)
+                .thenApply(response -> {
+                    var result =
+                            response.responses().iterator().next().partitionResponses().getFirst();
+                    return Optional.ofNullable(ErrorTable.rejection(result.errorCode()))
+                            .map(reason ->
+                                    new Rejected(
+                                            reason,
+                                            topic.name()
+                                                    + " returned "
+                                                    + reason
+                                                    + ": "
+                                                    + result.errorMessage()));
+                })
+                .exceptionally(failure ->
+                        Optional.of(
+                                new Rejected(
+                                        Rejection.NETWORK_EXCEPTION,
+                                        topic.name() + ": " + failure.getMessage())));
+    }
+}

@@ -1,0 +1,27 @@
+package io.taffrail.broker.queue.state;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a member does with a range of the records that it holds.
+ *
+ * @param millis the delay of a release or the duration of a renewal; negative for the group's
+ *     setting
+ */
+public record Acknowledgement(
+        long first, long last, Type type, long millis, @Nullable String reason) {
+
+    /** The first five have the order of Kafka's codes. RETURN does not count the delivery. */
+    public enum Type {
+        GAP,
+        ACCEPT,
+        RELEASE,
+        REJECT,
+        RENEW,
+        RETURN
+    }
+
+    public Acknowledgement(long first, long last, Type type) {
+        this(first, last, type, -1, null);
+    }
+}

@@ -1,0 +1,113 @@
+package io.taffrail.broker.queue.state;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The records that one request locks in one partition, while they are collected. */
+public final class Acquisition {
+
+    /** Consecutive offsets with the same delivery count. */
+    public record Range(long first, long last, int deliveryCount) {}
+
+    final String holder;
+    final long lockMs;
+
+    private final List<Range> ranges = new ArrayList<>();
+    private final int wanted;
+    private int limit;
+    private int records;
+
+    /**
+     * @param limit up to which {@code wanted} may be exceeded to finish a batch
+     */
+    Acquisition(String holder, long lockMs, int wanted, int limit) {
+        this.holder = holder;
+        this.lockMs = lockMs;
+        this.wanted = wanted;
+        this.limit = limit;
+    }
+
+    public boolean wantsMore() {
+        return records < Math.min(wanted, limit);
+    }
+
+    /** Adds as much of the run as fits, and returns how many records that is. */
+    int take(Run run, int available, int deliveryLimit) {
+        int attempt = run.deliveries + 1;
+        limit = Math.min(limit, limitAt(attempt, deliveryLimit));
+        int count = Math.min(available, limit - records);
+        if (count <= 0) {
+            return 0;
+        }
+        records += count;
+        boolean continues =
+                !ranges.isEmpty()
+                        && ranges.getLast().last + 1 == run.first
+                        && ranges.getLast().deliveryCount == attempt;
+        long first = continues ? ranges.removeLast().first : run.first;
+        ranges.add(new Range(first, run.first + count - 1, attempt));
+        return count;
+    }
+
+    /** Redeliveries shrink, so that one poison record does not exhaust its neighbours. */
+    private int limitAt(int attempt, int deliveryLimit) {
+        if (attempt >= deliveryLimit) {
+            return 1;
+        }
+        return attempt <= 2 ? Integer.MAX_VALUE : Math.max(1, wanted >> Math.min(attempt - 2, 30));
+    }
+
+    public List<Range> ranges() {
+        return ranges;
+    }
+
+    public int records() {
+        return records;
+    }
+
+    /** What undoes this acquisition if it never reaches its member. */
+    public List<Acknowledgement> returns() {
+        return ranges.stream()
+                .map(each ->
+                        new Acknowledgement(each.first, each.last, Acknowledgement.Type.RETURN))
+                .toList();
+    }
+
+    /**
+     * @param members how many compete for the locks; each gets an equal share
+     */
+    static Acquisition of(Demand demand, int members, Runs runs, QueueSettings settings) {
+        int capacity =
+                settings.isOrdered()
+                        ? Math.min(settings.locksMax(), runs.readyRecords + runs.acquiredRecords)
+                        : settings.locksMax();
+        int share = Math.max(1, Math.ceilDiv(capacity, members));
+        int free = settings.isPaused() ? 0 : settings.locksMax() - runs.acquiredRecords;
+        int wanted = Math.min(demand.recordsMax(), Math.min(share, free));
+        int limit = demand.isStrict() || settings.isOrdered() ? wanted : 2 * share;
+        return new Acquisition(
+                demand.holder(),
+                demand.lockMs() < 0 ? settings.lockMs() : demand.lockMs(),
+                wanted,
+                limit);
+    }
+
+    /** Locks ready records of one batch, and returns whether there were any. */
+    boolean lock(Runs runs, int deliveryLimit, long first, long last, long nowMs) {
+        int before = records();
+        for (var entry = runs.ready.ceilingEntry(first);
+                entry != null && entry.getKey() <= last;
+                entry = runs.ready.ceilingEntry(first)) {
+            Run run = entry.getValue();
+            int count = take(run, (int) (Math.min(run.last, last) - run.first + 1), deliveryLimit);
+            if (count == 0) {
+                break;
+            }
+            runs.splitAt(run.first + count);
+            run.deliveries++;
+            run.holder = holder;
+            runs.set(run, Run.State.ACQUIRED, nowMs + lockMs);
+        }
+        return records() > before;
+    }
+}

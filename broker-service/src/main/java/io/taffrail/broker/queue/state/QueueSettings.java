@@ -1,0 +1,60 @@
+package io.taffrail.broker.queue.state;
+
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.GroupConfigs;
+import io.taffrail.kernel.config.ShareConfigs;
+import io.taffrail.kernel.runtime.Backoff;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of one share group.
+ *
+ * @param offsetReset null unless the group sets it
+ * @param deadLetterTopic empty for none
+ */
+public record QueueSettings(
+        long lockMs,
+        int deliveryLimit,
+        int locksMax,
+        int waitingMax,
+        @Nullable String offsetReset,
+        boolean isReadCommitted,
+        boolean allowsRenew,
+        long backoffMs,
+        long backoffMaxMs,
+        long delayMs,
+        boolean isOrdered,
+        boolean isPaused,
+        String deadLetterTopic,
+        boolean copiesRecords) {
+
+    public static QueueSettings of(EffectiveConfigs configs, String group) {
+        UnaryOperator<String> value = name -> ShareConfigs.value(configs, group, name);
+        boolean hasReset =
+                !configs.groupValue(group, GroupConfigs.key(ShareConfigs.OFFSET_RESET)).isDefault();
+        return new QueueSettings(
+                ShareConfigs.value(configs, group, ShareConfigs.LOCK_DURATION),
+                ShareConfigs.value(configs, group, ShareConfigs.DELIVERY_LIMIT),
+                ShareConfigs.value(configs, group, ShareConfigs.MAX_LOCKS),
+                Integer.parseInt(value.apply(ShareConfigs.MAX_WAITING_RECORDS)),
+                hasReset ? value.apply(ShareConfigs.OFFSET_RESET) : null,
+                value.apply(ShareConfigs.ISOLATION_LEVEL).equals("read_committed"),
+                Boolean.parseBoolean(value.apply(ShareConfigs.RENEW_ENABLE)),
+                Long.parseLong(value.apply(ShareConfigs.RETRY_BACKOFF_MS)),
+                Long.parseLong(value.apply(ShareConfigs.RETRY_BACKOFF_MAX_MS)),
+                Long.parseLong(value.apply(ShareConfigs.DELIVERY_DELAY_MS)),
+                value.apply(ShareConfigs.ORDERING).equals("key"),
+                Boolean.parseBoolean(value.apply(ShareConfigs.PAUSED)),
+                value.apply(ShareConfigs.DEAD_LETTER_TOPIC),
+                Boolean.parseBoolean(value.apply(ShareConfigs.DEAD_LETTER_COPY)));
+    }
+
+    /** The wait after that many deliveries. The offset adds up to a fifth as jitter. */
+    long retryDelayMs(int deliveries, long offset) {
+        long limitMs = Math.max(backoffMs, backoffMaxMs);
+        long waitMs = new Backoff(backoffMs, limitMs).delayMs(deliveries);
+        long jitter = (offset * 0x9E3779B97F4A7C15L) >>> 54;
+        return Math.min(limitMs, waitMs + waitMs * jitter / (5 * 1024));
+    }
+}

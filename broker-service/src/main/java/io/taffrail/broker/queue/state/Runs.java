@@ -1,0 +1,218 @@
+package io.taffrail.broker.queue.state;
+
+import io.taffrail.broker.queue.state.Run.State;
+import io.taffrail.broker.queue.state.Snapshot.Unfinished;
+import io.taffrail.protocol.records.KeyHash;
+import io.taffrail.protocol.wire.QueueCounts;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The unfinished records of a share-partition, with an index for each way to find them. */
+final class Runs {
+
+    final TreeMap<Long, Run> all = new TreeMap<>();
+    final TreeMap<Long, Run> ready = new TreeMap<>();
+    final TreeMap<Long, Run> archiving = new TreeMap<>();
+    final TreeMap<Long, Run> withUnknownKey = new TreeMap<>();
+    final TreeSet<Run> timers =
+            new TreeSet<>(
+                    Comparator.<Run>comparingLong(run -> run.wakeMs)
+                            .thenComparingLong(run -> run.first));
+
+    private final Map<KeyHash, Run> lastOfKey = new HashMap<>();
+
+    int records;
+    int readyRecords;
+    int acquiredRecords;
+    int delayedRecords;
+    int archivingRecords;
+
+    void add(Run run) {
+        all.put(run.first, run);
+        index(run, 1);
+    }
+
+    /** The records are finished, so the next record of their key can be delivered. */
+    void remove(Run run) {
+        index(run, -1);
+        all.remove(run.first);
+        Run previous = run.previousOfKey;
+        Run next = run.nextOfKey;
+        if (previous != null) {
+            previous.nextOfKey = next;
+        }
+        if (next != null) {
+            index(next, -1);
+            next.previousOfKey = previous;
+            index(next, 1);
+        } else if (run.key != null) {
+            lastOfKey.compute(run.key, (_, _) -> previous);
+        }
+    }
+
+    void set(Run run, State state, long wakeMs) {
+        index(run, -1);
+        run.state = state;
+        run.wakeMs = wakeMs;
+        index(run, 1);
+    }
+
+    /** Puts a single record behind the other unfinished records of its key. */
+    void setKey(Run run, @Nullable KeyHash key) {
+        index(run, -1);
+        run.isKeyUnknown = false;
+        run.key = key;
+        Run previous = key == null ? null : lastOfKey.put(key, run);
+        run.previousOfKey = previous;
+        if (previous != null) {
+            previous.nextOfKey = run;
+        }
+        index(run, 1);
+    }
+
+    @Nullable Run at(long offset) {
+        var below = all.floorEntry(offset);
+        return below != null && below.getValue().last >= offset ? below.getValue() : null;
+    }
+
+    /** The runs between the two offsets, inclusive. Runs that cross either are split. */
+    List<Run> within(long first, long last) {
+        splitAt(first);
+        splitAt(last + 1);
+        return new ArrayList<>(all.subMap(first, true, last, true).values());
+    }
+
+    void splitAt(long offset) {
+        Run run = at(offset);
+        if (run == null || run.first == offset) {
+            return;
+        }
+        var rest = new Run(offset, run.last, run.state);
+        rest.deliveries = run.deliveries;
+        rest.wakeMs = run.wakeMs;
+        rest.holder = run.holder;
+        rest.reason = run.reason;
+        rest.isKeyUnknown = run.isKeyUnknown;
+        index(run, -1);
+        run.last = offset - 1;
+        index(run, 1);
+        add(rest);
+    }
+
+    /**
+     * @param sign 1 to enter the run into its indexes, -1 to take it out
+     */
+    private void index(Run run, int sign) {
+        int size = sign * run.size();
+        records += size;
+        if (run.isKeyUnknown) {
+            index(withUnknownKey, run, sign);
+        }
+        switch (run.state) {
+            case AVAILABLE -> {
+                if (run.isNextOfItsKey()) {
+                    readyRecords += size;
+                    index(ready, run, sign);
+                }
+            }
+            case ARCHIVING -> {
+                archivingRecords += size;
+                index(archiving, run, sign);
+            }
+            case ACQUIRED, DELAYED -> {
+                acquiredRecords += run.state == State.ACQUIRED ? size : 0;
+                delayedRecords += run.state == State.DELAYED ? size : 0;
+                if (sign > 0) {
+                    timers.add(run);
+                } else {
+                    timers.remove(run);
+                }
+            }
+        }
+    }
+
+    private static void index(TreeMap<Long, Run> index, Run run, int sign) {
+        if (sign > 0) {
+            index.put(run.first, run);
+        } else {
+            index.remove(run.first);
+        }
+    }
+
+    /** A delivery in flight is not counted, so a leader change never exhausts a record. */
+    List<Unfinished> unfinished(long nowMs) {
+        List<Unfinished> all = new ArrayList<>();
+        for (Run run : this.all.values()) {
+            int deliveries = run.state == State.ACQUIRED ? run.deliveries - 1 : run.deliveries;
+            long delayMs = run.state == State.DELAYED ? Math.max(0, run.wakeMs - nowMs) : 0;
+            boolean isArchiving = run.state == State.ARCHIVING;
+            Unfinished before = all.isEmpty() ? null : all.getLast();
+            boolean continues =
+                    before != null
+                            && before.last() + 1 == run.first
+                            && before.deliveries() == deliveries
+                            && before.delayMs() == delayMs
+                            && !before.isArchiving()
+                            && !isArchiving;
+            long first = continues ? all.removeLast().first() : run.first;
+            all.add(new Unfinished(first, run.last, deliveries, delayMs, isArchiving, run.reason));
+        }
+        return all;
+    }
+
+    List<SharePartition.Archiving> archiving(int max, String usualReason) {
+        List<SharePartition.Archiving> found = new ArrayList<>();
+        for (var each = archiving.values().iterator(); each.hasNext() && found.size() < max; ) {
+            Run run = each.next();
+            for (long offset = run.first; offset <= run.last && found.size() < max; offset++) {
+                found.add(
+                        new SharePartition.Archiving(
+                                offset,
+                                run.deliveries,
+                                Objects.requireNonNullElse(run.reason, usualReason)));
+            }
+        }
+        return found;
+    }
+
+    int blockedRecords() {
+        return records - readyRecords - acquiredRecords - delayedRecords - archivingRecords;
+    }
+
+    /**
+     * @param dueEnd from here to {@code endOffset}, records wait for the delivery delay
+     */
+    QueueCounts counts(
+            Totals totals,
+            long frontier,
+            int leaderEpoch,
+            long dueEnd,
+            long endOffset,
+            long oldestMs,
+            @Nullable String problem) {
+        long unread = Math.max(0, endOffset - frontier);
+        long young = Math.clamp(endOffset - dueEnd, 0, unread);
+
+        return new QueueCounts(
+                leaderEpoch,
+                all.isEmpty() ? frontier : all.firstKey(),
+                readyRecords + unread - young,
+                acquiredRecords,
+                delayedRecords + young,
+                blockedRecords(),
+                archivingRecords,
+                oldestMs,
+                totals.accepted(),
+                totals.deadLettered(),
+                totals.discarded(),
+                totals.lostOffsets(),
+                problem);
+    }
+}

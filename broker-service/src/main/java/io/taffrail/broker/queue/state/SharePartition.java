@@ -1,0 +1,373 @@
+package io.taffrail.broker.queue.state;
+
+import io.taffrail.broker.queue.state.Acknowledgement.Type;
+import io.taffrail.broker.queue.state.Run.State;
+import io.taffrail.broker.queue.state.Snapshot.Unfinished;
+import io.taffrail.broker.storage.LeaderEpochs;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.protocol.records.KeyHash;
+import io.taffrail.protocol.wire.QueueCounts;
+import io.taffrail.protocol.wire.QueueResult;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One group's progress in one partition. Records from the frontier on have not been examined.
+ * Before it, only unfinished records take memory, so one slow record does not limit how far the
+ * others advance.
+ *
+ * <p>Times are readings of a monotonic clock, except where a snapshot is made or restored.
+ */
+public final class SharePartition {
+
+    /** No such offset. */
+    public static final long NONE = -1;
+
+    private static final String REJECTED = "the record was rejected by a consumer";
+    private static final String EXHAUSTED = "the record reached the delivery count limit";
+
+    /** A record whose dead letter must be written. */
+    public record Archiving(long offset, int deliveries, String reason) {}
+
+    private final Runs runs = new Runs();
+    private QueueSettings settings;
+    private long frontier;
+    private Totals totals;
+    private boolean hasChanged;
+
+    /** Drops the state of offsets that the log lost in an unclean election. */
+    public SharePartition(
+            Snapshot stored,
+            LeaderEpochs log,
+            long logEndOffset,
+            QueueSettings settings,
+            long nowMs,
+            long wallMs) {
+        this.settings = settings;
+        this.frontier = stored.validEnd(log, logEndOffset);
+        this.totals = stored.totals();
+        long elapsedMs = Math.max(0, wallMs - stored.writtenMs());
+        stored.unfinished().stream()
+                .filter(each -> each.first() < frontier)
+                .forEach(each -> restore(each, elapsedMs, nowMs));
+    }
+
+    private void restore(Unfinished stored, long elapsedMs, long nowMs) {
+        long leftMs = stored.delayMs() - elapsedMs;
+        State state =
+                stored.isArchiving()
+                        ? State.ARCHIVING
+                        : leftMs > 0 ? State.DELAYED : State.AVAILABLE;
+        Run run = newRun(stored.first(), Math.min(stored.last(), frontier - 1), state);
+        run.deliveries = stored.deliveries();
+        run.wakeMs = nowMs + leftMs;
+        run.reason = stored.reason();
+        runs.add(run);
+    }
+
+    private Run newRun(long first, long last, State state) {
+        var run = new Run(first, last, state);
+        run.isKeyUnknown = settings.isOrdered();
+        return run;
+    }
+
+    /** Whether something must be stored that has changed since the last call. */
+    public boolean takeChange() {
+        boolean result = hasChanged;
+        hasChanged = false;
+        return result;
+    }
+
+    public QueueSettings settings() {
+        return settings;
+    }
+
+    /** The ordering must stay the same. */
+    public void configure(QueueSettings now) {
+        settings = now;
+    }
+
+    public long frontier() {
+        return frontier;
+    }
+
+    public long startOffset() {
+        return runs.all.isEmpty() ? frontier : runs.all.firstKey();
+    }
+
+    public Totals totals() {
+        return totals;
+    }
+
+    /** The unfinished records before the frontier. */
+    public int tracked() {
+        return runs.records;
+    }
+
+    public int ready() {
+        return runs.readyRecords;
+    }
+
+    public int room() {
+        return Math.max(0, settings.locksMax() + settings.waitingMax() - runs.records);
+    }
+
+    public boolean canAcquire() {
+        return !settings.isPaused() && runs.acquiredRecords < settings.locksMax();
+    }
+
+    /** Advances the frontier over records, which become available. */
+    public void admit(long endOffset) {
+        runs.add(newRun(frontier, endOffset - 1, State.AVAILABLE));
+        frontier = endOffset;
+    }
+
+    /** The log has nothing to deliver at these offsets: markers, aborted records or gaps. */
+    public void skip(long first, long last) {
+        for (Run run : runs.within(first, last)) {
+            if (run.state == State.AVAILABLE || run.state == State.DELAYED) {
+                runs.remove(run);
+            } else if (run.isKeyUnknown) {
+                runs.setKey(run, null);
+            }
+        }
+        if (first <= frontier) {
+            frontier = Math.max(frontier, last + 1);
+        }
+    }
+
+    /** Records that a member holds can still be acknowledged after retention has removed them. */
+    public void onLogStart(long logStartOffset) {
+        if (startOffset() < logStartOffset) {
+            long before = runs.records - frontier;
+            skip(0, logStartOffset - 1);
+            long lost = before - (runs.records - frontier);
+            totals = totals.plus(new Totals(0, 0, 0, lost));
+            hasChanged |= lost > 0;
+        }
+    }
+
+    /** With ordering per key, nothing may be acquired while this is not {@link #NONE}. */
+    public long firstUnknownKey() {
+        return runs.withUnknownKey.isEmpty() ? NONE : runs.withUnknownKey.firstKey();
+    }
+
+    public boolean isKeyUnknown(long offset) {
+        Run run = runs.at(offset);
+        return run != null && run.isKeyUnknown;
+    }
+
+    /** To be called in offset order. Records without a key are not ordered. */
+    public void setKey(long offset, @Nullable KeyHash key) {
+        runs.setKey(runs.within(offset, offset).getFirst(), key);
+    }
+
+    public long firstReady(long fromOffset) {
+        Long offset = runs.ready.ceilingKey(fromOffset);
+        return offset == null ? NONE : offset;
+    }
+
+    /**
+     * Applies all acknowledgements or none. As in Kafka, offsets before the start offset are
+     * ignored.
+     *
+     * @param acknowledgements in ascending order, without overlap
+     * @return the error, or null
+     */
+    public @Nullable Rejected acknowledge(
+            String holder, List<Acknowledgement> acknowledgements, long nowMs) {
+        long start = startOffset();
+        for (Acknowledgement each : acknowledgements) {
+            Rejected objection = objection(holder, each, start);
+            if (objection != null) {
+                return objection;
+            }
+        }
+        acknowledgements.stream()
+                .filter(each -> each.last() >= start)
+                .forEach(each -> applyToHeld(holder, each, nowMs));
+        return null;
+    }
+
+    private @Nullable Rejected objection(String holder, Acknowledgement asked, long start) {
+        if (asked.type() == Type.RENEW && !settings.allowsRenew()) {
+            return new Rejected(
+                    Rejection.INVALID_RECORD_STATE,
+                    "this group does not allow renewals: set share.renew.acknowledge.enable=true");
+        }
+        long offset = Math.max(asked.first(), start);
+        while (offset <= asked.last()) {
+            Run run = runs.at(offset);
+            if (run == null || !run.isHeldBy(holder)) {
+                return Run.notHeld(offset);
+            }
+            offset = run.last + 1;
+        }
+        return null;
+    }
+
+    /** Settles one record by its receipt. Accepting or rejecting a finished record succeeds. */
+    public QueueResult settle(String holder, Acknowledgement asked, long nowMs) {
+        Run run = runs.at(asked.first());
+        boolean isFinished =
+                run == null
+                        ? asked.first() >= 0 && asked.first() < frontier
+                        : run.state == State.ARCHIVING;
+        if (isFinished && (asked.type() == Type.ACCEPT || asked.type() == Type.REJECT)) {
+            return QueueResult.UNCHANGED;
+        }
+        Rejected objection = objection(holder, asked, Long.MIN_VALUE);
+        if (objection != null) {
+            return QueueResult.failed(objection);
+        }
+        applyToHeld(holder, asked, nowMs);
+        return QueueResult.DONE;
+    }
+
+    /** Applies to those records of the range that the member holds. */
+    public void applyToHeld(String holder, Acknowledgement asked, long nowMs) {
+        for (Run run : runs.within(asked.first(), asked.last())) {
+            if (run.isHeldBy(holder)) {
+                apply(run, asked, nowMs);
+            }
+        }
+    }
+
+    private void apply(Run run, Acknowledgement asked, long nowMs) {
+        hasChanged |= asked.type() != Type.RENEW && asked.type() != Type.RETURN;
+        switch (asked.type()) {
+            case GAP -> runs.remove(run);
+            case ACCEPT -> finish(run, new Totals(run.size(), 0, 0, 0));
+            case RELEASE -> release(run, asked.millis(), nowMs);
+            case REJECT -> archive(run, Objects.requireNonNullElse(asked.reason(), REJECTED));
+            case RENEW ->
+                    runs.set(
+                            run,
+                            State.ACQUIRED,
+                            nowMs + (asked.millis() < 0 ? settings.lockMs() : asked.millis()));
+            case RETURN -> {
+                run.deliveries--;
+                hasChanged |= asked.millis() > 0;
+                delay(run, asked.millis(), nowMs);
+            }
+        }
+    }
+
+    private void release(Run run, long delayMs, long nowMs) {
+        hasChanged = true;
+        if (isExhausted(run)) {
+            archive(run, EXHAUSTED);
+        } else {
+            delay(
+                    run,
+                    delayMs < 0 ? settings.retryDelayMs(run.deliveries, run.first) : delayMs,
+                    nowMs);
+        }
+    }
+
+    private boolean isExhausted(Run run) {
+        return run.deliveries >= settings.deliveryLimit();
+    }
+
+    private void delay(Run run, long delayMs, long nowMs) {
+        run.holder = null;
+        runs.set(run, delayMs > 0 ? State.DELAYED : State.AVAILABLE, nowMs + delayMs);
+    }
+
+    private void archive(Run run, String reason) {
+        if (settings.deadLetterTopic().isEmpty()) {
+            finish(run, new Totals(0, 0, run.size(), 0));
+        } else {
+            run.holder = null;
+            run.reason = reason;
+            runs.set(run, State.ARCHIVING, 0);
+        }
+    }
+
+    private void finish(Run run, Totals outcome) {
+        runs.remove(run);
+        totals = totals.plus(outcome);
+        hasChanged = true;
+    }
+
+    /** The member's session has ended. Its deliveries count as failed attempts. */
+    public void releaseAll(String holder, long nowMs) {
+        runs.timers.stream()
+                .filter(run -> run.isHeldBy(holder))
+                .toList()
+                .forEach(run -> release(run, -1, nowMs));
+    }
+
+    /** Ends the locks and delays that are due. */
+    public void expire(long nowMs) {
+        while (nextWakeMs() <= nowMs) {
+            Run run = runs.timers.first();
+            if (run.state == State.ACQUIRED) {
+                release(run, -1, nowMs);
+            } else {
+                runs.set(run, State.AVAILABLE, 0);
+            }
+        }
+    }
+
+    public long nextWakeMs() {
+        return runs.timers.isEmpty() ? Long.MAX_VALUE : runs.timers.first().wakeMs;
+    }
+
+    /**
+     * @param isWritten false if the group no longer has a dead-letter topic
+     */
+    public void archived(long offset, boolean isWritten) {
+        for (Run run : runs.within(offset, offset)) {
+            if (run.state == State.ARCHIVING) {
+                finish(run, new Totals(0, isWritten ? 1 : 0, isWritten ? 0 : 1, 0));
+            }
+        }
+    }
+
+    /** Makes a finished record available again, with a delivery count of 0. */
+    public QueueResult redrive(long offset, boolean hasMemory) {
+        Run run = runs.at(offset);
+        if (offset >= frontier || (run != null && run.state != State.ARCHIVING)) {
+            return QueueResult.UNCHANGED;
+        }
+        if (run != null || room() == 0 || !hasMemory) {
+            return QueueResult.failed(
+                    Rejection.THROTTLING_QUOTA_EXCEEDED,
+                    run != null
+                            ? "the dead letter of offset "
+                                    + offset
+                                    + " is still being written: retry"
+                            : "the queue is full with "
+                                    + runs.records
+                                    + " unfinished records: retry when some are finished");
+        }
+        runs.add(newRun(offset, offset, State.AVAILABLE));
+        hasChanged = true;
+        return QueueResult.DONE;
+    }
+
+    public Snapshot snapshot(LeaderEpochs log, long nowMs, long wallMs) {
+        var epochs = Snapshot.epochsBefore(frontier, log);
+        return new Snapshot(wallMs, frontier, epochs, totals, runs.unfinished(nowMs));
+    }
+
+    public Acquisition begin(Demand demand, int members) {
+        return Acquisition.of(demand, members, runs, settings);
+    }
+
+    public boolean acquire(Acquisition to, long first, long last, long nowMs) {
+        return to.lock(runs, settings.deliveryLimit(), first, last, nowMs);
+    }
+
+    public List<Archiving> archiving(int max) {
+        return runs.archiving(max, REJECTED);
+    }
+
+    public QueueCounts counts(
+            int epoch, long dueEnd, long end, long oldestMs, @Nullable String problem) {
+        return runs.counts(totals, frontier, epoch, dueEnd, end, oldestMs, problem);
+    }
+}

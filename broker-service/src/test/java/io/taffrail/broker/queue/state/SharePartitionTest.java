@@ -1,0 +1,131 @@
+package io.taffrail.broker.queue.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.taffrail.broker.queue.state.Acknowledgement.Type;
+import io.taffrail.broker.queue.state.Acquisition.Range;
+import io.taffrail.broker.storage.LeaderEpochs;
+import io.taffrail.kernel.fault.Rejection;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class SharePartitionTest {
+
+    private static final LeaderEpochs LOG = LeaderEpochs.EMPTY.with(1, 0);
+    private static final QueueSettings SETTINGS =
+            new QueueSettings(
+                    1_000, 5, 100, 100, null, false, true, 0, 0, 0, false, false, "", false);
+
+    private final SharePartition state = restored(Snapshot.startingAt(0, LOG, 0), LOG, SETTINGS);
+
+    private static SharePartition restored(
+            Snapshot stored, LeaderEpochs log, QueueSettings settings) {
+        return new SharePartition(
+                Snapshot.of(stored.toBytes()), log, Long.MAX_VALUE, settings, 0, 0);
+    }
+
+    private static List<Range> fetch(SharePartition from, String member, int max, int members) {
+        Acquisition taken = from.begin(new Demand(member, max, true, 0, -1), members);
+        from.acquire(taken, 0, Long.MAX_VALUE, 0);
+        return taken.ranges();
+    }
+
+    private void acknowledge(long first, long last, Type type) {
+        assertThat(state.acknowledge("a", List.of(new Acknowledgement(first, last, type)), 0))
+                .isNull();
+    }
+
+    @Test
+    void oneSlowRecordNeitherStallsTenMillionOthersNorTakesMemory() {
+        state.admit(1);
+        fetch(state, "slow", 1, 1);
+        while (state.frontier() < 10_000_000) {
+            state.admit(state.frontier() + 99);
+            Range range = fetch(state, "a", 99, 1).getFirst();
+            acknowledge(range.first(), range.last(), Type.ACCEPT);
+        }
+        assertThat(state.startOffset()).isZero();
+        assertThat(state.tracked()).isEqualTo(1);
+        assertThat(state.snapshot(LOG, 0, 0).toBytes()).hasSizeLessThan(32);
+    }
+
+    /** KAFKA-18494. */
+    @Test
+    void holesBetweenStoredOutcomesAreAvailableAfterAReload() {
+        state.admit(10);
+        fetch(state, "a", 10, 1);
+        acknowledge(2, 3, Type.ACCEPT);
+        acknowledge(6, 6, Type.RELEASE);
+        assertThat(fetch(restored(state.snapshot(LOG, 0, 0), LOG, SETTINGS), "b", 10, 1))
+                .containsExactly(
+                        new Range(0, 1, 1),
+                        new Range(4, 5, 1),
+                        new Range(6, 6, 2),
+                        new Range(7, 9, 1));
+    }
+
+    /** KAFKA-17541, KAFKA-19972. */
+    @Test
+    void aPoisonRecordThatCrashesItsConsumerIsDiscardedAlone() {
+        state.admit(16);
+        for (var got = fetch(state, "a", 16, 1); !got.isEmpty(); got = fetch(state, "a", 16, 1)) {
+            if (got.stream().anyMatch(range -> range.first() <= 1 && range.last() >= 1)) {
+                state.releaseAll("a", 0);
+            } else {
+                got.forEach(range -> acknowledge(range.first(), range.last(), Type.ACCEPT));
+            }
+        }
+        assertThat(state.totals()).isEqualTo(new Totals(15, 0, 1, 0));
+    }
+
+    @Test
+    void locksAreDividedAmongMembers() {
+        state.admit(200);
+        assertThat(fetch(state, "a", 500, 4)).containsExactly(new Range(0, 24, 1));
+    }
+
+    @Test
+    void anAcknowledgementOfAnotherMembersRecordChangesNothing() {
+        state.admit(2);
+        fetch(state, "a", 1, 1);
+        fetch(state, "b", 1, 1);
+        assertThat(
+                        state.acknowledge("a", List.of(new Acknowledgement(0, 1, Type.ACCEPT)), 0)
+                                .reason())
+                .isEqualTo(Rejection.INVALID_RECORD_STATE);
+        assertThat(state.tracked()).isEqualTo(2);
+    }
+
+    @Test
+    void aBackoffDoublesUpToItsLimitAndSurvivesAReload() {
+        var settings =
+                new QueueSettings(
+                        1_000, 5, 100, 100, null, false, true, 100, 300, 0, false, false, "",
+                        false);
+        assertThat(IntStream.of(1, 2, 3).mapToObj(count -> settings.retryDelayMs(count, 0)))
+                .containsExactly(100L, 200L, 300L);
+        state.configure(settings);
+        state.admit(1);
+        fetch(state, "a", 1, 1);
+        acknowledge(0, 0, Type.RELEASE);
+        SharePartition reloaded = restored(state.snapshot(LOG, 40, 0), LOG, settings);
+        reloaded.expire(59);
+        assertThat(reloaded.ready()).isZero();
+        reloaded.expire(60);
+        assertThat(reloaded.ready()).isOne();
+    }
+
+    @Test
+    void recordsThatReplaceTruncatedOnesAreNotFinished() {
+        state.admit(20);
+        fetch(state, "a", 20, 1);
+        acknowledge(0, 19, Type.ACCEPT);
+        Snapshot stored = state.snapshot(LOG.with(2, 10), 0, 0);
+        assertThat(restored(stored, LOG.with(2, 10).with(3, 20), SETTINGS).startOffset())
+                .isEqualTo(20);
+        assertThat(restored(stored, LOG.with(2, 10).with(3, 12), SETTINGS).startOffset())
+                .isEqualTo(12);
+        assertThat(restored(stored, LOG.with(3, 15), SETTINGS).startOffset()).isEqualTo(10);
+    }
+}

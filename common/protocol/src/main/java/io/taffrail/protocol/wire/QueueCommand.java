@@ -1,0 +1,89 @@
+package io.taffrail.protocol.wire;
+
+import io.taffrail.kernel.config.ShareConfigs;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One action on a group's progress in partitions of one topic. It needs no session.
+ *
+ * @param millis the delay of a release, or the lock duration of a renewal; {@link #BY_SETTING} uses
+ *     the group's setting
+ * @param reason of a rejection, for the dead letter
+ */
+public record QueueCommand(
+        String group,
+        UUID topicId,
+        Action action,
+        long millis,
+        @Nullable String reason,
+        List<Item> items) {
+
+    public static final long BY_SETTING = -1;
+    public static final int REASON_LENGTH_MAX = 500;
+
+    /** The position of a constant is its code on the wire. */
+    public enum Action {
+        DESCRIBE,
+        /**
+         * Creates the state unless it exists: at the earliest record, unless the group sets another
+         * start.
+         */
+        CREATE,
+        /** Restarts at the item's offset. */
+        RESET,
+        DELETE,
+        /** Makes the finished record at the item's offset available again. */
+        REDRIVE,
+        ACCEPT,
+        RELEASE,
+        /** Releases a record without counting its delivery. */
+        RETURN,
+        REJECT,
+        RENEW
+    }
+
+    /**
+     * @param token identifies the lock, for the actions from ACCEPT on
+     */
+    public record Item(int partition, long offset, long token) {
+
+        public static Item of(int partition) {
+            return new Item(partition, -1, 0);
+        }
+    }
+
+    public static QueueCommand of(String group, UUID topicId, Action action, List<Item> items) {
+        return new QueueCommand(group, topicId, action, BY_SETTING, null, items);
+    }
+
+    public QueueCommand with(List<Item> others) {
+        return new QueueCommand(group, topicId, action, millis, reason, others);
+    }
+
+    /** The member id under which a ShareFetch without a session holds its locks. */
+    public static String holder(long token) {
+        return "#" + Long.toHexString(token);
+    }
+
+    /** Why the duration or the reason is invalid, or null. */
+    public @Nullable Rejected objection() {
+        long min = action == Action.RENEW ? 1 : 0;
+        long max = action == Action.RENEW ? ShareConfigs.LOCK_MS_MAX : ShareConfigs.DELAY_MS_MAX;
+        if (millis != BY_SETTING && (millis < min || millis > max)) {
+            return new Rejected(
+                    Rejection.INVALID_REQUEST,
+                    "a duration of %d ms is out of range: use %d to %d"
+                            .formatted(millis, min, max));
+        }
+        return reason == null || reason.length() <= REASON_LENGTH_MAX
+                ? null
+                : new Rejected(
+                        Rejection.INVALID_REQUEST,
+                        "the reason has %d characters, but the limit is %d: shorten it"
+                                .formatted(reason.length(), REASON_LENGTH_MAX));
+    }
+}

@@ -1,0 +1,59 @@
+package io.taffrail.protocol.wire;
+
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.FieldReader;
+import io.taffrail.kernel.metadata.FieldWriter;
+import io.taffrail.protocol.errors.ErrorTable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result for one item of a {@link QueueCommand}.
+ *
+ * @param isUnchanged whether there was nothing to do: the record was already finished or, for a
+ *     redrive, was unfinished
+ * @param counts the result of DESCRIBE
+ */
+public record QueueResult(
+        @Nullable Rejected error, boolean isUnchanged, @Nullable QueueCounts counts) {
+
+    public static final QueueResult DONE = new QueueResult(null, false, null);
+    public static final QueueResult UNCHANGED = new QueueResult(null, true, null);
+
+    public static QueueResult failed(Rejected error) {
+        return new QueueResult(error, false, null);
+    }
+
+    public static QueueResult failed(Rejection reason, String message) {
+        return failed(new Rejected(reason, message));
+    }
+
+    public boolean hasFailedWith(Rejection reason) {
+        return error != null && error.reason() == reason;
+    }
+
+    void write(FieldWriter out) {
+        writeError(out, error);
+        out.bool(isUnchanged);
+        out.bool(counts != null);
+        if (counts != null) {
+            counts.write(out);
+        }
+    }
+
+    static QueueResult read(FieldReader in) {
+        return new QueueResult(readError(in), in.bool(), in.bool() ? QueueCounts.read(in) : null);
+    }
+
+    static void writeError(FieldWriter out, @Nullable Rejected error) {
+        out.number(error == null ? 0 : ErrorTable.code(error.reason()));
+        if (error != null) {
+            out.text(error.message());
+        }
+    }
+
+    static @Nullable Rejected readError(FieldReader in) {
+        Rejection reason = ErrorTable.rejection((short) in.integer());
+        return reason == null ? null : new Rejected(reason, in.text());
+    }
+}

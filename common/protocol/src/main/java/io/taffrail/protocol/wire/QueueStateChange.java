@@ -1,0 +1,12 @@
+package io.taffrail.protocol.wire;
+
+/**
+ * What a partition leader requests of the leader of the state topic.
+ *
+ * @param isLoad whether to take over the stored state instead of replacing it
+ * @param sequence orders the changes of one leader epoch
+ * @param state for a load, what to store if nothing is stored. Empty means none
+ */
+@SuppressWarnings("ArrayRecordComponent")
+public record QueueStateChange(
+        QueueKey key, boolean isLoad, int leaderEpoch, long sequence, byte[] state) {}

@@ -1,0 +1,47 @@
+package io.taffrail.protocol.wire;
+
+import io.taffrail.kernel.config.ShareConfigs;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import java.nio.ByteBuffer;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tagged field that makes a ShareFetch independent of its connection. Such a fetch has no
+ * session, and its locks end only by a {@link QueueCommand} or by expiry.
+ *
+ * @param lockMs the lock duration, or {@link QueueCommand#BY_SETTING}
+ */
+public record SessionlessFetch(long lockMs) {
+
+    private static final int TAG = 10_000;
+
+    public ShareFetchRequestData addTo(ShareFetchRequestData request) {
+        request.unknownTaggedFields()
+                .add(
+                        new RawTaggedField(
+                                TAG, ByteBuffer.allocate(Long.BYTES).putLong(lockMs).array()));
+        return request;
+    }
+
+    public static @Nullable SessionlessFetch of(ShareFetchRequestData request) {
+        for (RawTaggedField field : request.unknownTaggedFields()) {
+            if (field.tag() == TAG && field.size() == Long.BYTES) {
+                return new SessionlessFetch(ByteBuffer.wrap(field.data()).getLong());
+            }
+        }
+        return null;
+    }
+
+    public @Nullable Rejected objection() {
+        return lockMs == QueueCommand.BY_SETTING
+                        || (lockMs > 0 && lockMs <= ShareConfigs.LOCK_MS_MAX)
+                ? null
+                : new Rejected(
+                        Rejection.INVALID_REQUEST,
+                        "a lock duration of %d ms is out of range: use 1 to %d"
+                                .formatted(lockMs, ShareConfigs.LOCK_MS_MAX));
+    }
+}

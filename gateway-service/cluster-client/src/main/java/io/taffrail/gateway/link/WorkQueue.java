@@ -1,0 +1,71 @@
+package io.taffrail.gateway.link;
+
+import io.taffrail.gateway.link.ClusterAdmin.Done;
+import io.taffrail.kernel.access.Access;
+import io.taffrail.protocol.wire.QueueCommand.Action;
+import io.taffrail.protocol.wire.QueueResult;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A share group's queue on one topic, for one user. It has no membership, session or connection,
+ * and is cheap to create. Its settings are the group's. Any thread; no future fails by exception.
+ */
+public interface WorkQueue {
+
+    /** Finds the queue of a topic and a group, which need not exist yet. */
+    @FunctionalInterface
+    interface Directory {
+        WorkQueue of(String topic, String group, Access user);
+    }
+
+    /**
+     * Creates the queue unless it exists. It starts at the earliest record, unless the group sets
+     * share.auto.offset.reset.
+     */
+    CompletableFuture<Answer<Done>> create();
+
+    /**
+     * Locks up to {@code recordsMax} records, and creates the queue if necessary. If the caller
+     * cancels the future first, the records are released without spending an attempt.
+     *
+     * @param bytesMax can be exceeded by the first batch
+     * @param lockMs or {@link QueueCommand#BY_SETTING}
+     * @param waitMs how long to wait while there are no records
+     */
+    CompletableFuture<Answer<Received>> receive(
+            int recordsMax, int bytesMax, long lockMs, long waitMs);
+
+    /**
+     * Returns one result for each receipt, when it is replicated. Accepting or rejecting a finished
+     * record succeeds with {@link QueueResult#isUnchanged}. A lost lock is INVALID_RECORD_STATE,
+     * and a malformed receipt INVALID_REQUEST.
+     *
+     * @param action ACCEPT, RELEASE, RETURN, REJECT or RENEW
+     * @param millis the delay of RELEASE and RETURN, the lock duration of RENEW, or {@link
+     *     QueueCommand#BY_SETTING}
+     */
+    CompletableFuture<Answer<List<QueueResult>>> settle(
+            List<String> receipts, Action action, long millis, @Nullable String reason);
+
+    /**
+     * One result for each partition. GROUP_ID_NOT_FOUND means that the group has not started there.
+     */
+    CompletableFuture<Answer<List<QueueResult>>> counts();
+
+    /** Delivers the records of up to that many dead letters again, to this group only. */
+    CompletableFuture<Answer<Redriven>> redrive(int lettersMax);
+
+    /** Deletes the group's progress in the topic; NON_EMPTY_GROUP while it has Kafka members. */
+    CompletableFuture<Answer<Done>> delete();
+
+    /**
+     * @param examined dead letters that were read, including those of other queues; 0 when none is
+     *     left
+     * @param deleted dead letters whose source record no longer exists
+     * @param postponed dead letters that a later call must retry, for example because the queue is
+     *     full
+     */
+    record Redriven(int examined, int redriven, int deleted, int postponed) {}
+}

@@ -1,0 +1,57 @@
+package io.taffrail.gateway.coordinator.api;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.QueueLeaders;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.wire.QueueCommand;
+import io.taffrail.protocol.wire.QueueCommand.Action;
+import io.taffrail.protocol.wire.QueueCommand.Item;
+import io.taffrail.protocol.wire.QueueResult;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/** Sends a command for a topic that may not exist, or for some partitions that do not. */
+final class ShareCommands {
+
+    private ShareCommands() {}
+
+    static CompletableFuture<List<QueueResult>> send(
+            QueueLeaders leaders,
+            String group,
+            Answer<TopicImage> topic,
+            Action action,
+            List<Item> items) {
+        return topic.fold(
+                found -> {
+                    Predicate<Item> exists = item -> found.partition(item.partition()) != null;
+                    return leaders.send(
+                                    QueueCommand.of(
+                                            group,
+                                            found.id(),
+                                            action,
+                                            items.stream().filter(exists).toList()))
+                            .thenApply(results -> {
+                                Iterator<QueueResult> next = results.iterator();
+                                return items.stream()
+                                        .map(item ->
+                                                exists.test(item)
+                                                        ? next.next()
+                                                        : QueueResult.failed(
+                                                                Rejection
+                                                                        .UNKNOWN_TOPIC_OR_PARTITION,
+                                                                "topic "
+                                                                        + found.name()
+                                                                        + " has no partition "
+                                                                        + item.partition()))
+                                        .toList();
+                            });
+                },
+                why -> completedFuture(Collections.nCopies(items.size(), QueueResult.failed(why))));
+    }
+}

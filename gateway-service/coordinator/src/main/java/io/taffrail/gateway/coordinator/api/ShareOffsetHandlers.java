@@ -1,0 +1,386 @@
+package io.taffrail.gateway.coordinator.api;
+
+import static io.taffrail.gateway.coordinator.api.ShareCommands.send;
+import static io.taffrail.gateway.coordinator.api.ShareGroupHandlers.allOf;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.taffrail.gateway.coordinator.api.ShareGroupHandlers.Handler;
+import io.taffrail.gateway.coordinator.group.DirectoryRequest;
+import io.taffrail.gateway.coordinator.group.share.ShareEntry.Topic;
+import io.taffrail.gateway.coordinator.group.share.ShareRequest;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.QueueLeaders;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.errors.ErrorTable;
+import io.taffrail.protocol.server.ApiHandler;
+import io.taffrail.protocol.server.ApiRange;
+import io.taffrail.protocol.server.Exchange;
+import io.taffrail.protocol.wire.QueueCommand.Action;
+import io.taffrail.protocol.wire.QueueCommand.Item;
+import io.taffrail.protocol.wire.QueueCounts;
+import io.taffrail.protocol.wire.QueueResult;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData.AlterShareGroupOffsetsResponsePartition;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData.AlterShareGroupOffsetsResponseTopic;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData.DeleteShareGroupOffsetsResponseTopic;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestTopic;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseGroup;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponsePartition;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/**
+ * DescribeShareGroupOffsets 0–1, AlterShareGroupOffsets 0 and DeleteShareGroupOffsets 0 (KIP-932;
+ * KIP-1226 lag). The coordinator knows the group's topics, and partition leaders do the work.
+ */
+record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLeaders leaders) {
+
+    List<ApiHandler> all() {
+        return List.of(
+                new Handler(
+                        ApiRange.of(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1), this::describe),
+                new Handler(ApiRange.of(ApiKeys.ALTER_SHARE_GROUP_OFFSETS, 0, 0), this::alter),
+                new Handler(ApiRange.of(ApiKeys.DELETE_SHARE_GROUP_OFFSETS, 0, 0), this::delete));
+    }
+
+    private Answer<TopicImage> topic(Exchange exchange, Operation operation, String name) {
+        if (!exchange.access().allows(operation, ResourceKind.TOPIC, name)) {
+            return Answer.refused(
+                    Rejection.TOPIC_AUTHORIZATION_FAILED,
+                    operation + " on topic " + name + " is required: add an ACL");
+        }
+        TopicImage topic = image.get().topic(name);
+        return topic == null
+                ? Answer.refused(
+                        Rejection.UNKNOWN_TOPIC_OR_PARTITION, "topic " + name + " does not exist")
+                : Answer.of(topic);
+    }
+
+    private static Uuid idOf(Answer<TopicImage> topic) {
+        return topic.fold(found -> Ids.wire(found.id()), _ -> Uuid.ZERO_UUID);
+    }
+
+    private CompletableFuture<DescribeShareGroupOffsetsResponseData> describe(Exchange exchange) {
+        return allOf(
+                        exchange
+                                .request(DescribeShareGroupOffsetsRequestData.class)
+                                .groups()
+                                .stream()
+                                .map(group -> describe(exchange, group)))
+                .thenApply(groups -> new DescribeShareGroupOffsetsResponseData().setGroups(groups));
+    }
+
+    private CompletableFuture<DescribeShareGroupOffsetsResponseGroup> describe(
+            Exchange exchange, DescribeShareGroupOffsetsRequestGroup asked) {
+        var response = new DescribeShareGroupOffsetsResponseGroup().setGroupId(asked.groupId());
+        return new ShareGroupHandlers(shards, image)
+                .describe(exchange, asked.groupId())
+                .thenCompose(answer -> {
+                    if (answer instanceof Answer.Refused<?>(Rejected why)
+                            && why.reason() != Rejection.GROUP_ID_NOT_FOUND) {
+                        return completedFuture(
+                                response.setErrorCode(ErrorTable.code(why.reason()))
+                                        .setErrorMessage(why.message()));
+                    }
+                    Stream<DescribeShareGroupOffsetsRequestTopic> topics =
+                            asked.topics() != null
+                                    ? asked.topics().stream()
+                                    : existing(
+                                                    answer.fold(
+                                                            ShareRequest.Description::topics,
+                                                            _ -> List.of()))
+                                            .filter(each ->
+                                                    exchange.access()
+                                                            .allows(
+                                                                    Operation.DESCRIBE,
+                                                                    ResourceKind.TOPIC,
+                                                                    each.name()))
+                                            .map(each ->
+                                                    new DescribeShareGroupOffsetsRequestTopic()
+                                                            .setTopicName(each.name())
+                                                            .setPartitions(
+                                                                    Topic.of(each).numbers()));
+                    return allOf(topics.map(topic -> describe(exchange, asked.groupId(), topic)))
+                            .thenApply(response::setTopics);
+                });
+    }
+
+    private Stream<TopicImage> existing(List<Topic> topics) {
+        return topics.stream().map(each -> image.get().topic(each.id())).filter(Objects::nonNull);
+    }
+
+    private CompletableFuture<DescribeShareGroupOffsetsResponseTopic> describe(
+            Exchange exchange, String group, DescribeShareGroupOffsetsRequestTopic asked) {
+        Answer<TopicImage> topic = topic(exchange, Operation.DESCRIBE, asked.topicName());
+        return send(
+                        leaders,
+                        group,
+                        topic,
+                        Action.DESCRIBE,
+                        asked.partitions().stream().map(Item::of).toList())
+                .thenApply(results -> {
+                    var response =
+                            new DescribeShareGroupOffsetsResponseTopic()
+                                    .setTopicName(asked.topicName())
+                                    .setTopicId(idOf(topic));
+                    for (int i = 0; i < results.size(); i++) {
+                        var partition =
+                                new DescribeShareGroupOffsetsResponsePartition()
+                                        .setPartitionIndex(asked.partitions().get(i))
+                                        .setStartOffset(-1)
+                                        .setLeaderEpoch(-1);
+                        QueueCounts counts = results.get(i).counts();
+                        Rejected error = results.get(i).error();
+                        if (counts != null) {
+                            partition
+                                    .setStartOffset(counts.startOffset())
+                                    .setLeaderEpoch(counts.leaderEpoch())
+                                    .setLag(counts.lag());
+                        } else if (error != null
+                                && error.reason() != Rejection.GROUP_ID_NOT_FOUND
+                                && !error.reason().isUnknownTopic()) {
+
+                            partition
+                                    .setErrorCode(ErrorTable.code(error.reason()))
+                                    .setErrorMessage(error.message());
+                        }
+                        response.partitions().add(partition);
+                    }
+                    return response;
+                });
+    }
+
+    /** A request without partitions only adds its topics to the group, which may have members. */
+    private CompletableFuture<AlterShareGroupOffsetsResponseData> alter(Exchange exchange) {
+        var request = exchange.request(AlterShareGroupOffsetsRequestData.class);
+        var response = new AlterShareGroupOffsetsResponseData();
+        Map<String, Answer<TopicImage>> topics = new HashMap<>();
+        request.topics()
+                .forEach(each ->
+                        topics.put(
+                                each.topicName(),
+                                topic(exchange, Operation.READ, each.topicName())));
+        List<Topic> found =
+                topics.values().stream()
+                        .<Topic>flatMap(each ->
+                                each.fold(topic -> Stream.of(Topic.of(topic)), _ -> Stream.empty()))
+                        .toList();
+        boolean resets = request.topics().stream().anyMatch(each -> !each.partitions().isEmpty());
+        if (!resets && found.size() < topics.size()) {
+            return completedFuture(
+                    response.setErrorCode(
+                            Answer.all(topics)
+                                    .fold(_ -> (short) 0, why -> ErrorTable.code(why.reason()))));
+        }
+        return shards.ask(new ShareRequest.Register(request.groupId(), found, resets))
+                .thenCompose(answer ->
+                        answer.fold(
+                                _ ->
+                                        allOf(
+                                                        request.topics().stream()
+                                                                .map(asked -> {
+                                                                    Answer<TopicImage> topic =
+                                                                            Objects.requireNonNull(
+                                                                                    topics.get(
+                                                                                            asked
+                                                                                                    .topicName()));
+                                                                    return send(
+                                                                                    leaders,
+                                                                                    request
+                                                                                            .groupId(),
+                                                                                    topic,
+                                                                                    Action.RESET,
+                                                                                    asked
+                                                                                            .partitions()
+                                                                                            .stream()
+                                                                                            .map(
+                                                                                                    each ->
+                                                                                                            new Item(
+                                                                                                                    each
+                                                                                                                            .partitionIndex(),
+                                                                                                                    each
+                                                                                                                            .startOffset(),
+                                                                                                                    0))
+                                                                                            .toList())
+                                                                            .thenApply(results -> {
+                                                                                var altered =
+                                                                                        new AlterShareGroupOffsetsResponseTopic()
+                                                                                                .setTopicName(
+                                                                                                        asked
+                                                                                                                .topicName())
+                                                                                                .setTopicId(
+                                                                                                        idOf(
+                                                                                                                topic));
+                                                                                for (int i = 0;
+                                                                                        i
+                                                                                                < results
+                                                                                                        .size();
+                                                                                        i++) {
+                                                                                    Rejected error =
+                                                                                            results.get(
+                                                                                                            i)
+                                                                                                    .error();
+                                                                                    var partition =
+                                                                                            new AlterShareGroupOffsetsResponsePartition()
+                                                                                                    .setPartitionIndex(
+                                                                                                            asked.partitions()
+                                                                                                                    .get(
+                                                                                                                            i)
+                                                                                                                    .partitionIndex());
+                                                                                    altered.partitions()
+                                                                                            .add(
+                                                                                                    error
+                                                                                                                    == null
+                                                                                                            ? partition
+                                                                                                            : partition
+                                                                                                                    .setErrorCode(
+                                                                                                                            ErrorTable
+                                                                                                                                    .code(
+                                                                                                                                            error
+                                                                                                                                                    .reason()))
+                                                                                                                    .setErrorMessage(
+                                                                                                                            error
+                                                                                                                                    .message()));
+                                                                                }
+                                                                                return altered;
+                                                                            });
+                                                                }))
+                                                .thenApply(altered -> {
+                                                    response.responses().addAll(altered);
+                                                    return response;
+                                                }),
+                                why ->
+                                        completedFuture(
+                                                response.setErrorCode(ErrorTable.code(why.reason()))
+                                                        .setErrorMessage(why.message()))));
+    }
+
+    private CompletableFuture<DeleteShareGroupOffsetsResponseData> delete(Exchange exchange) {
+        var request = exchange.request(DeleteShareGroupOffsetsRequestData.class);
+        var response = new DeleteShareGroupOffsetsResponseData();
+        return shards.ask(new ShareRequest.Forget(request.groupId(), Set.of()))
+                .thenCompose(answer ->
+                        answer.fold(
+                                group ->
+                                        allOf(
+                                                        request.topics().stream()
+                                                                .map(asked -> {
+                                                                    Answer<TopicImage> topic =
+                                                                            topic(
+                                                                                    exchange,
+                                                                                    Operation.READ,
+                                                                                    asked
+                                                                                            .topicName());
+                                                                    var deleted =
+                                                                            new DeleteShareGroupOffsetsResponseTopic()
+                                                                                    .setTopicName(
+                                                                                            asked
+                                                                                                    .topicName())
+                                                                                    .setTopicId(
+                                                                                            idOf(
+                                                                                                    topic));
+                                                                    return topic.thenRequest(
+                                                                                    found ->
+                                                                                            delete(
+                                                                                                    request
+                                                                                                            .groupId(),
+                                                                                                    found))
+                                                                            .thenApply(done ->
+                                                                                    done.fold(
+                                                                                            _ ->
+                                                                                                    deleted,
+                                                                                            why ->
+                                                                                                    deleted.setErrorCode(
+                                                                                                                    ErrorTable
+                                                                                                                            .code(
+                                                                                                                                    why
+                                                                                                                                            .reason()))
+                                                                                                            .setErrorMessage(
+                                                                                                                    why
+                                                                                                                            .message())));
+                                                                }))
+                                                .thenApply(response::setResponses),
+                                why ->
+                                        completedFuture(
+                                                response.setErrorCode(ErrorTable.code(why.reason()))
+                                                        .setErrorMessage(why.message()))));
+    }
+
+    /** The group keeps the topic until all progress is deleted, so a failure can be retried. */
+    private CompletableFuture<Answer<ShareRequest.Description>> delete(
+            String group, TopicImage topic) {
+        return send(
+                        leaders,
+                        group,
+                        Answer.of(topic),
+                        Action.DELETE,
+                        Topic.of(topic).numbers().stream().map(Item::of).toList())
+                .thenCompose(results ->
+                        results.stream()
+                                .map(QueueResult::error)
+                                .filter(Objects::nonNull)
+                                .findFirst()
+                                .map(why ->
+                                        completedFuture(
+                                                Answer.<ShareRequest.Description>refused(
+                                                        Rejection.COORDINATOR_NOT_AVAILABLE,
+                                                        why.message())))
+                                .orElseGet(() ->
+                                        shards.ask(
+                                                new ShareRequest.Forget(
+                                                        group, Set.of(topic.id())))));
+    }
+
+    /** Deletes a group of any kind; a share group's progress goes first. */
+    CompletableFuture<Answer<DirectoryRequest.Deleted>> deleteGroup(String groupId) {
+        var request = new DirectoryRequest.DeleteGroup(groupId);
+        return shards.ask(request)
+                .thenCompose(first ->
+                        first instanceof Answer.Refused<?>(Rejected why)
+                                        && why.reason() == Rejection.GROUP_SUBSCRIBED_TO_TOPIC
+                                ? shards.ask(new ShareRequest.Forget(groupId, Set.of()))
+                                        .thenCompose(answer ->
+                                                answer.thenRequest(group ->
+                                                        allOf(
+                                                                        existing(group.topics())
+                                                                                .map(topic ->
+                                                                                        delete(
+                                                                                                groupId,
+                                                                                                topic)))
+                                                                .thenCompose(results ->
+                                                                        results.stream()
+                                                                                .reduce(
+                                                                                        answer,
+                                                                                        (one,
+                                                                                                other) ->
+                                                                                                one
+                                                                                                        .flatMap(
+                                                                                                                _ ->
+                                                                                                                        other))
+                                                                                .thenRequest(_ ->
+                                                                                        shards.ask(
+                                                                                                request)))))
+                                : completedFuture(first));
+    }
+}

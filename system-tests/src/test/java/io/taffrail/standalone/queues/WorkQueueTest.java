@@ -1,0 +1,160 @@
+package io.taffrail.standalone.queues;
+
+import static io.taffrail.protocol.wire.QueueCommand.BY_SETTING;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.Received.Job;
+import io.taffrail.gateway.link.WorkQueue;
+import io.taffrail.kernel.access.Access;
+import io.taffrail.kernel.access.Caller;
+import io.taffrail.kernel.access.Principal;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.protocol.records.DeadLetter;
+import io.taffrail.protocol.wire.QueueCommand.Action;
+import io.taffrail.protocol.wire.QueueCounts;
+import io.taffrail.protocol.wire.QueueResult;
+import io.taffrail.standalone.Node;
+import io.taffrail.standalone.Standalone;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ApplicationContext;
+
+/** The gateway's queue API against a real node. */
+@Tag("system")
+class WorkQueueTest {
+
+    private static WorkQueue of(String topic, String group) throws Exception {
+        var context = Standalone.class.getDeclaredField("context");
+        context.setAccessible(true);
+        return ((ApplicationContext) context.get(Node.shared()))
+                .getBean(WorkQueue.Directory.class)
+                .of(topic, group, Access.toEverything(new Caller(Principal.node(""), "")));
+    }
+
+    private static <T> T value(CompletableFuture<Answer<T>> answer) {
+        return answer.join()
+                .fold(
+                        Function.identity(),
+                        why -> {
+                            throw new AssertionError(why);
+                        });
+    }
+
+    private static List<Job> receive(WorkQueue queue, int max, long lockMs, long waitMs) {
+        return value(queue.receive(max, 1 << 20, lockMs, waitMs)).jobs();
+    }
+
+    private static QueueResult settle(WorkQueue queue, Job job, Action action, long millis) {
+        return value(queue.settle(List.of(job.receipt()), action, millis, "bad input")).getFirst();
+    }
+
+    private static QueueCounts counts(WorkQueue queue) {
+        return value(queue.counts()).getFirst().counts();
+    }
+
+    @Test
+    void receiptsSettleSingleRecordsAndExpire() throws Exception {
+        try (var fixture = new QueueFixture(Node.shared(), "receipts").create(1)) {
+            fixture.produce(3, 3);
+            WorkQueue queue = of("receipts", "receipts");
+            List<Job> jobs = receive(queue, 2, BY_SETTING, 0);
+            assertThat(jobs).extracting(Job::offset).containsExactly(0L, 1L);
+            assertThat(settle(queue, jobs.get(0), Action.ACCEPT, BY_SETTING))
+                    .isEqualTo(QueueResult.DONE);
+            assertThat(settle(queue, jobs.get(0), Action.ACCEPT, BY_SETTING))
+                    .isEqualTo(QueueResult.UNCHANGED);
+            assertThat(
+                            settle(of("receipts", "other"), jobs.get(1), Action.ACCEPT, BY_SETTING)
+                                    .error()
+                                    .reason())
+                    .isEqualTo(Rejection.INVALID_REQUEST);
+            settle(queue, jobs.get(1), Action.RELEASE, 60_000);
+            assertThat(counts(queue))
+                    .extracting(QueueCounts::ready, QueueCounts::delayed, QueueCounts::accepted)
+                    .containsExactly(1L, 1L, 1L);
+
+            Job expiring = receive(queue, 5, 100, 0).getFirst();
+            Job again = receive(queue, 5, BY_SETTING, 10_000).getFirst();
+            assertThat(again.deliveryCount()).isEqualTo(2);
+            assertThat(settle(queue, expiring, Action.ACCEPT, BY_SETTING).error().reason())
+                    .isEqualTo(Rejection.INVALID_RECORD_STATE);
+            settle(queue, again, Action.RETURN, 0);
+
+            fixture.set("share.paused=true");
+            assertThat(receive(queue, 5, BY_SETTING, 0)).isEmpty();
+            var waiting = queue.receive(5, 1 << 20, BY_SETTING, 20_000);
+            fixture.set("share.paused=false");
+            assertThat(value(waiting).jobs()).extracting(Job::deliveryCount).containsExactly(2);
+
+            fixture.admin
+                    .deleteRecords(
+                            Map.of(
+                                    new TopicPartition("receipts", 0),
+                                    RecordsToDelete.beforeOffset(3)))
+                    .all()
+                    .get();
+            assertThat(counts(queue))
+                    .extracting(QueueCounts::lostOffsets, QueueCounts::inFlight)
+                    .containsExactly(1L, 1L);
+            value(queue.delete());
+            assertThat(value(queue.counts()).getFirst().error().reason())
+                    .isEqualTo(Rejection.GROUP_ID_NOT_FOUND);
+        }
+    }
+
+    @Test
+    void aDeadLetterWaitsForItsTopicAndIsRedrivenOnce() throws Exception {
+        try (var fixture =
+                new QueueFixture(Node.shared(), "redriven")
+                        .create(1)
+                        .set(
+                                "errors.deadletterqueue.topic.name=dlq.redriven",
+                                "errors.deadletterqueue.copy.record.enable=true",
+                                "share.delivery.delay.ms=300")) {
+            fixture.produce(1, 1);
+            WorkQueue queue = of("redriven", "redriven");
+            settle(
+                    queue,
+                    receive(queue, 1, BY_SETTING, 10_000).getFirst(),
+                    Action.REJECT,
+                    BY_SETTING);
+            await().untilAsserted(() ->
+                    assertThat(counts(queue).problem()).contains("dlq.redriven does not exist"));
+            fixture.admin
+                    .createTopics(
+                            List.of(
+                                    new NewTopic("dlq.redriven", 1, (short) 1)
+                                            .configs(
+                                                    Map.of(
+                                                            "errors.deadletterqueue.group.enable",
+                                                            "true"))))
+                    .all()
+                    .get();
+            await().until(() -> counts(queue).deadLettered() == 1);
+            List<String> letters = new ArrayList<>();
+            value(of("dlq.redriven", "inspect").receive(5, 1 << 20, BY_SETTING, 0))
+                    .forEach((_, record) ->
+                            letters.add(
+                                    StandardCharsets.UTF_8.decode(record.value())
+                                            + " "
+                                            + DeadLetter.of(record).message()));
+            assertThat(letters).containsExactly("0 bad input");
+            assertThat(value(queue.redrive(10))).isEqualTo(new WorkQueue.Redriven(1, 1, 0, 0));
+            assertThat(value(queue.redrive(10)).examined()).isZero();
+            assertThat(receive(queue, 5, BY_SETTING, 0))
+                    .extracting(Job::deliveryCount)
+                    .containsExactly(1);
+        }
+    }
+}
