@@ -9,7 +9,12 @@ public final class ProtectedTopics {
     public static final String SCHEMAS = "_schemas";
 
     public static final Set<String> NAMES =
-            Set.of("__consumer_offsets", "__transaction_state", "__idempotency_keys", SCHEMAS);
+            Set.of(
+                    "__consumer_offsets",
+                    "__transaction_state",
+                    "__idempotency_keys",
+                    "__share_group_state",
+                    SCHEMAS);
 
     private ProtectedTopics() {}
 

@@ -27,7 +27,7 @@ class AuditTrailTest {
     private static final String READS =
             ".*DESCRIBE.*|LIST_.*|.*FETCH|METADATA|FIND_COORDINATOR|OFFSET_FOR_LEADER_EPOCH|API_VERSIONS|SASL_.*";
     private static final String DATA =
-            "PRODUCE|INIT_PRODUCER_ID|.*_TXN|TXN_OFFSET_COMMIT|(JOIN|SYNC)_GROUP|.*HEARTBEAT";
+            "PRODUCE|INIT_PRODUCER_ID|.*_TXN|TXN_OFFSET_COMMIT|(JOIN|SYNC)_GROUP|.*HEARTBEAT|SHARE_ACKNOWLEDGE";
 
     @Test
     void everyAdministrativeApiIsAudited() {
