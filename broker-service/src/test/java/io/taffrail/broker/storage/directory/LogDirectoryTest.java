@@ -201,6 +201,52 @@ class LogDirectoryTest {
         directory.close(name -> -1);
     }
 
+    @Test
+    void aSlowSyncOfOneLogDelaysNeitherTheJournalNorTheLoop() throws Exception {
+        var failure = new AtomicReference<Throwable>();
+        var loop = new ThreadLoop("log", 1000, Clock.system(), failure::set);
+        LogDirectory directory = open();
+        PartitionLog slow = openLog(directory);
+        PartitionLog other = openMany(directory, 0).getFirst();
+        var isStuck = new CompletableFuture<Void>();
+        var release = new CompletableFuture<Void>();
+        DiskObserver firstSyncHangs =
+                new DiskObserver() {
+                    @Override
+                    public void onAppended(long tookNs) {}
+
+                    @Override
+                    public void onSynced(long tookNs) {
+                        if (isStuck.complete(null)) {
+                            release.join();
+                        }
+                    }
+                };
+        try (var commit = new GroupCommit(directory, Clock.system(), firstSyncHangs)) {
+            loop.execute(() -> {
+                append(slow, 1);
+                requestUntilClean(commit, slow, loop);
+            });
+            isStuck.join();
+            try {
+                for (int i = 1; i <= 3; i++) {
+                    long end = i;
+                    loop.execute(() -> {
+                        append(other, 1);
+                        requestUntilClean(commit, other, loop);
+                    });
+                    await().until(() -> other.view().syncedOffset() == end);
+                }
+                assertThat(slow.view().syncedOffset()).isZero();
+            } finally {
+                release.complete(null);
+            }
+            await().until(() -> slow.view().syncedOffset() == 1);
+        }
+        assertThat(failure.get()).isNull();
+        loop.close();
+    }
+
     /** What is appended while the disk is at work needs another sync. */
     private static void requestUntilClean(GroupCommit commit, PartitionLog log, Loop loop) {
         commit.request(log, loop, () -> requestUntilClean(commit, log, loop));
