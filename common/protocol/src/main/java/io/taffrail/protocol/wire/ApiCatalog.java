@@ -22,7 +22,7 @@ public final class ApiCatalog {
     public static final short BROKER_COUNTERS = 20_001;
 
     /** A gateway reads the JVM and request statistics of a broker. */
-    public static final short BROKER_STATS = 20_020;
+    public static final short BROKER_STATS = 20_022;
 
     /** Lines of the cluster's history, from a controller. */
     public static final short HISTORY = 20_002;
