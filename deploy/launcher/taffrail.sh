@@ -49,6 +49,8 @@ class_path() ( # node or cli
 
 # shellcheck disable=SC2086
 run_node() { # main class, arguments …
+  # The JDK reports a full disk only by the system's error text, which must not be translated.
+  export LANGUAGE=C
   set -f
   set -- ${TAFFRAIL_JAVA_OPTS:-} -cp "$(class_path node)" "$@"
   if [ -f "${start_cache:-}" ]; then set -- "-XX:AOTCache=$start_cache" '-Xlog:aot*=off' '-Xlog:cds*=off' "$@"; fi

@@ -15,9 +15,10 @@ import org.slf4j.LoggerFactory;
  * @param link to the controller
  * @param isr what is proposed of in-sync replicas
  * @param schemas the schema registry's topic
+ * @param checkpoints writes them, so that their syncs delay no heartbeat
  * @param partitions among which these are spread
  */
-record BrokerLoops(Loop link, Loop isr, Loop schemas, List<Loop> partitions) {
+record BrokerLoops(Loop link, Loop isr, Loop schemas, Loop checkpoints, List<Loop> partitions) {
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerLoops.class);
     private static final int MAILBOX_LIMIT = 100_000;
@@ -27,6 +28,7 @@ record BrokerLoops(Loop link, Loop isr, Loop schemas, List<Loop> partitions) {
                 loop("broker-link", clock),
                 loop("isr-changes", clock),
                 loop("schemas", clock),
+                loop("checkpoints", clock),
                 IntStream.range(0, partitionLoops)
                         .mapToObj(i -> loop("partitions-" + i, clock))
                         .toList());
@@ -46,6 +48,7 @@ record BrokerLoops(Loop link, Loop isr, Loop schemas, List<Loop> partitions) {
 
     void close() {
         partitions.forEach(Loop::close);
+        checkpoints.close();
         schemas.close();
         isr.close();
         link.close();

@@ -231,11 +231,10 @@ public final class BrokerNode implements AutoCloseable {
             endpoints = door.endpoints();
             listener.openedAt(endpoints);
             new PeriodicTasks(
-                            loops.link(),
+                            loops,
                             link,
                             pauseDetector,
                             contacts,
-                            loops.partitions(),
                             following,
                             opened,
                             () -> settings,

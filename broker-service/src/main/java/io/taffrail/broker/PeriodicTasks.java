@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What a broker does again and again for as long as it runs: it looks whether it has been paused or
- * deposed, whether followers have fallen behind, and does what time brings to logs. All of it on
- * the link's loop.
+ * deposed, whether followers have fallen behind, and does what time brings to logs. All of it but
+ * the checkpoints on the link's loop.
  */
 final class PeriodicTasks {
 
@@ -29,6 +29,7 @@ final class PeriodicTasks {
     private static final long FIRST_RETENTION_MS = 30_000;
 
     private final Loop loop;
+    private final Loop checkpointLoop;
     private final ControllerLink link;
     private final PauseDetector pauseDetector;
     private final LastContacts contacts;
@@ -59,20 +60,20 @@ final class PeriodicTasks {
     }
 
     PeriodicTasks(
-            Loop loop,
+            BrokerLoops loops,
             ControllerLink link,
             PauseDetector pauseDetector,
             LastContacts contacts,
-            List<Loop> partitionLoops,
             Partitions partitions,
             LogDirStore logs,
             Supplier<Settings> settings,
             long maintenanceMs) {
-        this.loop = loop;
+        this.loop = loops.link();
+        this.checkpointLoop = loops.checkpoints();
         this.link = link;
         this.pauseDetector = pauseDetector;
         this.contacts = contacts;
-        this.partitionLoops = partitionLoops;
+        this.partitionLoops = loops.partitions();
         this.partitions = partitions;
         this.logs = logs;
         this.settings = settings;
@@ -137,7 +138,9 @@ final class PeriodicTasks {
 
     private void maintain() {
         partitions.tidy(settings.get().producerExpirationMs());
-        logs.checkpoint(partitions::highWatermark);
-        loop.schedule(maintenanceMs, this::maintain);
+        checkpointLoop.execute(() -> {
+            logs.checkpoint(partitions::highWatermark);
+            loop.schedule(maintenanceMs, this::maintain);
+        });
     }
 }

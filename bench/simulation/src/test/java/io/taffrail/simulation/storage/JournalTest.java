@@ -192,6 +192,39 @@ class JournalTest {
         assertThat(orders.view().endOffset()).isEqualTo(1 + 2 * FRAMES_OF_A_FILE);
     }
 
+    @Test
+    void manySegmentsAreSettledInStepsAndNoneIsLeftOut() throws IOException {
+        var logs = new PartitionLog[300];
+        directory.close(name -> -1);
+        var size = new Journal.Size(3, 64 << 10, 64 << 10);
+        directory = LogDirectory.open(disk, ROOT, 1, "c", () -> new UUID(3, 4), failed -> {}, size);
+        for (int i = 0; i < logs.length; i++) {
+            logs[i] = open(new PartitionName("many", i));
+            append(logs[i], 1);
+            syncAlone(logs[i]);
+            append(logs[i], 1);
+        }
+        syncTogether(logs);
+        commit(logs[0], 50);
+        losePowerAndStart();
+
+        for (int i = 1; i < logs.length; i++) {
+            assertThat(open(new PartitionName("many", i)).view().endOffset()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aLogWhoseFirstSegmentDoesNotFitIsWrittenWhenThereIsSpace() throws IOException {
+        PartitionLog fresh = open(new PartitionName("fresh", 0));
+        disk.capacityBytes(disk.usedBytes());
+        append(fresh, 1);
+        disk.capacityBytes(Long.MAX_VALUE);
+        append(fresh, 1);
+
+        assertThat(fresh.failure()).isNull();
+        assertThat(fresh.view().endOffset()).isEqualTo(1);
+    }
+
     private void commit(PartitionLog log, int times) {
         for (int i = 0; i < times; i++) {
             append(log, 1);

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,11 @@ public final class Journal {
     private final UUID id;
     private final Size size;
     private final List<JournalRegion> regions = new ArrayList<>();
+
+    /** The logs that may be in a frame. Read without the lock. */
+    private final Set<String> logs = ConcurrentHashMap.newKeySet();
+
+    private volatile Executor syncThreads = Runnable::run;
     private @Nullable JournalFrame frame;
     private int current;
     private long nextSequence = 1;
@@ -83,6 +90,8 @@ public final class Journal {
         var tails = new ArrayList<LogTail>(tasks.size());
         int entryBytes = 0;
         for (SyncTask task : tasks) {
+            // Before the tail is read: a cut drops the tail first, and then looks here.
+            logs.add(task.log());
             LogTail tail = task.tail();
             if (tail == null) {
                 return 0;
@@ -96,12 +105,12 @@ public final class Journal {
         }
         try {
             JournalFrame next = begin(frameBytes);
-            var logs = new ArrayList<String>(tails.size());
+            var names = new ArrayList<String>(tails.size());
             for (LogTail tail : tails) {
                 next.add(tail);
-                logs.add(tail.log());
+                names.add(tail.log());
             }
-            write(next, logs);
+            write(next, names);
         } catch (DiskFullException e) {
             return 0;
         } catch (IOException e) {
@@ -116,8 +125,16 @@ public final class Journal {
      * log is ever put back from what the journal holds now. To be called before the log drops
      * something, on the loop that owns it.
      */
-    public synchronized void forget(String log) throws IOException {
+    public void forget(String log) throws IOException {
+        // Opening a log must not wait for the commit of others.
+        if (logs.contains(log)) {
+            discard(log);
+        }
+    }
+
+    private synchronized void discard(String log) throws IOException {
         if (regions.stream().noneMatch(each -> each.mentions(log))) {
+            logs.remove(log);
             return;
         }
         throwIfFailed();
@@ -143,6 +160,7 @@ public final class Journal {
             throw failed(e);
         }
         regions.forEach(each -> each.forget(log));
+        logs.remove(log);
     }
 
     private void writeForget(String log) throws IOException {
@@ -166,8 +184,8 @@ public final class Journal {
         return next;
     }
 
-    private void write(JournalFrame next, List<String> logs) throws IOException {
-        regions.get(current).write(next.finished(), logs);
+    private void write(JournalFrame next, List<String> names) throws IOException {
+        regions.get(current).write(next.finished(), names);
         nextSequence++;
     }
 
@@ -216,6 +234,11 @@ public final class Journal {
         current = next;
     }
 
+    /** Lets segments be synced in parallel. By default they are synced on the calling thread. */
+    void syncSegmentsOn(Executor threads) {
+        syncThreads = threads;
+    }
+
     /** Whether {@link #settle} has something to do. */
     public synchronized boolean isToBeSettled() {
         return failure == null && toBeSettled() != null;
@@ -251,18 +274,19 @@ public final class Journal {
             segments = region.unsettled();
             firstSequence = region.firstSequence();
         }
-        try {
-            for (Segment segment : segments) {
-                segment.settle();
+        for (List<Segment> some : SegmentSyncs.steps(segments)) {
+            try {
+                SegmentSyncs.settle(some, syncThreads);
+            } catch (IOException e) {
+                throw failed(e);
             }
-        } catch (IOException e) {
-            throw failed(e);
-        }
-        synchronized (this) {
-            // Not when a commit was faster, and the region has other tails of these segments by
-            // now.
-            if (region.firstSequence() == firstSequence) {
-                region.settled(segments);
+            synchronized (this) {
+                // Not when a commit was faster, and the region has other tails of these segments by
+                // now.
+                if (region.firstSequence() != firstSequence) {
+                    return;
+                }
+                region.settled(Set.copyOf(some));
             }
         }
     }

@@ -21,6 +21,8 @@ public final class JournalSettler implements AutoCloseable {
     public JournalSettler(String name, Journal journal, Consumer<IOException> onFailure) {
         this.journal = journal;
         this.onFailure = onFailure;
+        journal.syncSegmentsOn(
+                task -> Thread.ofPlatform().name("settle-" + name).daemon().start(task));
         thread = Thread.ofPlatform().name("settle-" + name).daemon().start(this::run);
         OwnProcess.needs(thread, () -> isClosed);
     }

@@ -19,6 +19,7 @@ public final class SyncTask {
 
     private final Disk disk;
     private final Path directory;
+    private final String log;
     private final List<AppendFile> files;
     private final boolean isDirectoryDirty;
     private final @Nullable LeaderEpochs epochs;
@@ -41,7 +42,13 @@ public final class SyncTask {
         this.isDirectoryDirty = isDirectoryDirty;
         this.epochs = epochs;
         this.upToOffset = upToOffset;
+        this.log = tail == null ? directory.getFileName().toString() : tail.log();
         this.tail = tail;
+    }
+
+    /** The name of the log's directory. */
+    String log() {
+        return log;
     }
 
     /** What alone has to become durable, or null when it is more, or unknown. */

@@ -358,7 +358,11 @@ public final class Segment {
 
     /** Takes back the bytes of a write that failed half-way, which began at that offset. */
     public void undoWrite(long offset) throws IOException {
-        file().truncate(sizeBytes);
+        // On a full disk, the file may not have been created.
+        AppendFile opened = file.ifOpen();
+        if (opened != null) {
+            opened.truncate(sizeBytes);
+        }
         indexes.truncateAborted(offset);
     }
 

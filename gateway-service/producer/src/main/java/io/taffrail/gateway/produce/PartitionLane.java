@@ -183,8 +183,11 @@ final class PartitionLane {
         budget.giveBack(batch.weightBytes);
         if (batch.runCount() >= CROWD) {
             // While the CPUs are busy with these responses, the next batch grows.
-            tell.run();
-            afterRequests.execute(this::sendNext);
+            try {
+                tell.run();
+            } finally {
+                afterRequests.execute(this::sendNext);
+            }
         } else {
             sendNext();
             tell.run();

@@ -1,0 +1,66 @@
+package io.taffrail.broker.storage.journal;
+
+import io.taffrail.broker.storage.segment.Segment;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+
+/**
+ * Syncs many segments in parallel. One after the other, a thousand syncs on a slow disk take longer
+ * than the journal takes to fill.
+ */
+final class SegmentSyncs {
+    private static final int THREADS = 8;
+    private static final int SEGMENTS_PER_THREAD = 16;
+
+    private SegmentSyncs() {}
+
+    /**
+     * Progress is recorded after each step, so that a commit that has to wait repeats at most one.
+     */
+    static List<List<Segment>> steps(Set<Segment> segments) {
+        return split(List.copyOf(segments), THREADS * SEGMENTS_PER_THREAD);
+    }
+
+    static void settle(List<Segment> step, Executor threads) throws IOException {
+        List<List<Segment>> parts = split(step, SEGMENTS_PER_THREAD);
+        Executor executor = parts.size() == 1 ? Runnable::run : threads;
+        try {
+            CompletableFuture.allOf(
+                            parts.stream()
+                                    .map(part ->
+                                            CompletableFuture.runAsync(
+                                                    () -> settle(part), executor))
+                                    .toArray(CompletableFuture<?>[]::new))
+                    .join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof UncheckedIOException failure) {
+                throw failure.getCause();
+            }
+            throw e;
+        }
+    }
+
+    private static void settle(List<Segment> part) {
+        try {
+            for (Segment segment : part) {
+                segment.settle();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<List<Segment>> split(List<Segment> all, int size) {
+        var parts = new ArrayList<List<Segment>>();
+        for (int from = 0; from < all.size(); from += size) {
+            parts.add(all.subList(from, Math.min(all.size(), from + size)));
+        }
+        return parts;
+    }
+}
