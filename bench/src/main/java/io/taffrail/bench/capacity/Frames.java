@@ -14,6 +14,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.RequestUtils;
+import org.apache.kafka.common.utils.Time;
 
 /** Requests as Kafka's library encodes them, in versions whose responses have a fixed layout. */
 final class Frames {
@@ -32,7 +33,7 @@ final class Frames {
         for (int i = 0; i < records.length; i++) {
             var value = new byte[load.recordBytes];
             random.nextBytes(value);
-            records[i] = new SimpleRecord(System.currentTimeMillis(), value);
+            records[i] = new SimpleRecord(Time.SYSTEM.milliseconds(), value);
         }
         return MemoryRecords.withRecords(Compression.NONE, records);
     }

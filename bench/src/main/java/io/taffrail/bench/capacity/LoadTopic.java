@@ -23,6 +23,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.utils.Time;
 
 /**
  * The topic of one load on one server, and the requests of each connection. It is not deleted
@@ -42,7 +43,7 @@ final class LoadTopic {
     LoadTopic(Load load, Server server, int replicas, boolean isSynced, Replay replay)
             throws IOException, ExecutionException, InterruptedException {
         this.load = load;
-        name = load + "-" + System.currentTimeMillis();
+        name = load + "-" + Time.SYSTEM.milliseconds();
         batch = Frames.batch(load);
         Map<String, Object> client = Map.of("bootstrap.servers", server.bootstrap());
         var configs = new HashMap<String, String>();

@@ -22,6 +22,7 @@ class LogConfigsTest {
             Set.of(
                     "confluent.key.schema.validation",
                     "confluent.value.schema.validation",
+                    "errors.deadletterqueue.group.enable",
                     "min.insync.replicas",
                     "unclean.leader.election.enable",
                     "leader.replication.throttled.replicas",

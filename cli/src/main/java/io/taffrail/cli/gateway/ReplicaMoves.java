@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -193,7 +194,7 @@ final class ReplicaMoves {
                                     + " The cluster continues without this command; check `taffrail cluster rebalance --status`.");
                 }
                 Collections.rotate(gateways, -1);
-                Thread.sleep(POLL);
+                LockSupport.parkNanos(POLL.toNanos());
             }
         }
     }
@@ -206,7 +207,7 @@ final class ReplicaMoves {
                 System.err.println(line);
                 shown = line;
             }
-            Thread.sleep(POLL);
+            LockSupport.parkNanos(POLL.toNanos());
         }
     }
 

@@ -10,11 +10,10 @@ import static io.taffrail.kernel.config.ConfigType.LONG;
 import static io.taffrail.kernel.config.ConfigType.SHORT;
 import static io.taffrail.kernel.config.ConfigType.STRING;
 
+import io.taffrail.kernel.IsoDuration;
 import io.taffrail.kernel.config.GroupConfigs.Bounds;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicNames;
-import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,11 +46,36 @@ public final class ShareConfigs {
     /** The longest lock that a request can specify. */
     public static final long LOCK_MS_MAX = 12L * 3_600_000;
 
-    public static final Bounds LOCK_DURATION = bounds("record.lock.duration.ms");
-    public static final Bounds DELIVERY_LIMIT = bounds("delivery.count.limit");
-    public static final Bounds MAX_LOCKS = bounds("partition.max.record.locks");
-    public static final Bounds SESSION_TIMEOUT = bounds("session.timeout.ms");
-    public static final Bounds HEARTBEAT_INTERVAL = bounds("heartbeat.interval.ms");
+    public static final Bounds LOCK_DURATION =
+            new Bounds(
+                    "share.record.lock.duration.ms",
+                    "group.share.record.lock.duration.ms",
+                    "group.share.min.record.lock.duration.ms",
+                    "group.share.max.record.lock.duration.ms");
+    public static final Bounds DELIVERY_LIMIT =
+            new Bounds(
+                    "share.delivery.count.limit",
+                    "group.share.delivery.count.limit",
+                    "group.share.min.delivery.count.limit",
+                    "group.share.max.delivery.count.limit");
+    public static final Bounds MAX_LOCKS =
+            new Bounds(
+                    "share.partition.max.record.locks",
+                    "group.share.partition.max.record.locks",
+                    "group.share.min.partition.max.record.locks",
+                    "group.share.max.partition.max.record.locks");
+    public static final Bounds SESSION_TIMEOUT =
+            new Bounds(
+                    "share.session.timeout.ms",
+                    "group.share.session.timeout.ms",
+                    "group.share.min.session.timeout.ms",
+                    "group.share.max.session.timeout.ms");
+    public static final Bounds HEARTBEAT_INTERVAL =
+            new Bounds(
+                    "share.heartbeat.interval.ms",
+                    "group.share.heartbeat.interval.ms",
+                    "group.share.min.heartbeat.interval.ms",
+                    "group.share.max.heartbeat.interval.ms");
 
     private static final String BY_DURATION = "by_duration:";
 
@@ -99,14 +123,6 @@ public final class ShareConfigs {
 
     private ShareConfigs() {}
 
-    private static Bounds bounds(String name) {
-        return new Bounds(
-                "share." + name,
-                "group.share." + name,
-                "group.share.min." + name,
-                "group.share.max." + name);
-    }
-
     static List<Bounds> bounded() {
         return LIMITED.stream().map(Limited::names).toList();
     }
@@ -129,13 +145,9 @@ public final class ShareConfigs {
 
     /** The duration of {@code by_duration:…} in milliseconds; negative for any other value. */
     public static long resetDurationMs(String offsetReset) {
-        try {
-            return offsetReset.startsWith(BY_DURATION)
-                    ? Duration.parse(offsetReset.substring(BY_DURATION.length())).toMillis()
-                    : -1;
-        } catch (DateTimeParseException | ArithmeticException e) {
-            return -1;
-        }
+        return offsetReset.startsWith(BY_DURATION)
+                ? IsoDuration.toMillis(offsetReset.substring(BY_DURATION.length()))
+                : -1;
     }
 
     /** Why a group cannot use that dead-letter topic, judged by the name alone. */

@@ -29,7 +29,7 @@ final class DirectWrites {
             var direct = (OpenOption) options.getField("DIRECT").get(null);
             return FileChannel.open(
                     file, StandardOpenOption.WRITE, StandardOpenOption.DSYNC, direct);
-        } catch (IOException | ReflectiveOperationException | UnsupportedOperationException e) {
+        } catch (IOException | ReflectiveOperationException | RuntimeException e) {
             return null;
         }
     }
