@@ -40,6 +40,7 @@ final class Fetching {
     private static final int RESPONSE_BYTES_MAX = 55 * 1024 * 1024;
 
     private static final int WAIT_MS_MAX = 60_000;
+    private static final int CURRENT_LEADER_FROM = 12;
 
     /** How many partitions return records while slow clients hold all memory for responses. */
     private static final int SHORT_RESPONSE_PARTITIONS = 8;
@@ -333,6 +334,9 @@ final class Fetching {
                 count(position, data);
                 boolean isNews = isNews(position, data);
                 position.tell(data);
+                if (exchange.version() < CURRENT_LEADER_FROM) {
+                    data.setCurrentLeader(new FetchResponseData.LeaderIdAndEpoch());
+                }
                 if (isNews || !incremental) {
                     add(response, position.key, data);
                 }

@@ -1,5 +1,6 @@
 package io.taffrail.broker.partition;
 
+import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
@@ -48,14 +49,27 @@ final class AckTimeouts {
     private void expire() {
         timer = null;
         if (!acks.isEmpty()) {
-            acks.expire(
-                    clock.nanoTime(),
-                    new Rejected(
-                            Rejection.REQUEST_TIMED_OUT,
-                            "the records were not replicated to all in-sync replicas of "
-                                    + id
-                                    + " within the producer's timeout"));
+            acks.expire(clock.nanoTime(), timeout());
             acks.forEachDeadline(this::watch);
         }
+    }
+
+    /** For an append that is still waiting to be written. */
+    boolean rejectIfExpired(PendingAppend append) {
+        boolean isExpired =
+                append.acks() == Acks.ALL && append.deadlineNs() - clock.nanoTime() <= 0;
+        if (isExpired) {
+            append.release().run();
+            append.answer().accept(new AppendResult.Refused(timeout()));
+        }
+        return isExpired;
+    }
+
+    private Rejected timeout() {
+        return new Rejected(
+                Rejection.REQUEST_TIMED_OUT,
+                "the records were not replicated to all in-sync replicas of "
+                        + id
+                        + " within the producer's timeout");
     }
 }

@@ -84,7 +84,10 @@ final class LeaderAppends {
     private void hand() {
         if (lead.isOutrunningFollowers(backlog.isLarge())) {
             // The requests keep their memory, which in turn stops their connections.
-            loop.schedule(PACE_CHECK_MS, this::hand);
+            gathered.removeIf(timeouts::rejectIfExpired);
+            if (!gathered.isEmpty()) {
+                loop.schedule(PACE_CHECK_MS, this::hand);
+            }
             return;
         }
         int count = ReplicationBacklog.turnSize(gathered, lead.recompresses());

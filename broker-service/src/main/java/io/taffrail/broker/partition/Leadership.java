@@ -143,6 +143,14 @@ final class Leadership implements LeaderAppends.Lead {
         if (cannot == null) {
             appends.acknowledge(state.highWatermark(), log.durableOffset());
             deletions.acknowledge(state, log);
+            if (log.isSyncWaitingForSpace() && log.config().isSyncedBeforeAck()) {
+                appends.failAll(
+                        new Rejected(
+                                Rejection.KAFKA_STORAGE_ERROR,
+                                "the disk of "
+                                        + log.directory()
+                                        + " is full: free some space, or reduce retention"));
+            }
         } else {
             failAll(cannot);
         }

@@ -13,6 +13,7 @@ import io.taffrail.broker.storage.journal.JournalReplay;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.validation.BatchValidator;
+import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.LogReport;
 import io.taffrail.kernel.metadata.LogReport.Condition;
@@ -41,6 +42,7 @@ public final class LogDirStore implements LogStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogDirStore.class);
     private static final long RETRY_DELETE_MS = 10;
+    private static final long RETRY_FULL_MS = 10_000;
 
     private final LogDirs dirs;
     private final DoubtLedger doubts;
@@ -262,6 +264,10 @@ public final class LogDirStore implements LogStore {
             removal.from(holder);
         } catch (IOException e) {
             LOG.error("cannot remove the log of {} in {}", id, holder.path(), e);
+            if (e instanceof DiskFullException && inUse != null) {
+                leaving.put(name, inUse);
+                loop.schedule(RETRY_FULL_MS, () -> remove(id, open, loop, removal));
+            }
         }
     }
 

@@ -54,6 +54,10 @@ final class LogFlush {
     /** An acknowledgement may wait for what was written while the disk was at work. */
     private void afterSync(PartitionLog log) {
         onSynced.run();
+        if (log.isSyncWaitingForSpace()) {
+            // A retry is already scheduled.
+            return;
+        }
         if (log.config().isSyncedBeforeAck()) {
             now(log);
         } else {

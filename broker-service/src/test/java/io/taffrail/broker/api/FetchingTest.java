@@ -80,6 +80,25 @@ class FetchingTest {
     }
 
     @Test
+    void everyVersionLearnsThatThisBrokerDoesNotLead() throws Exception {
+        broker.append(1);
+        broker.elect(LoneBroker.OTHER);
+        var topic =
+                new FetchTopic()
+                        .setTopic(LoneBroker.TOPIC)
+                        .setPartitions(List.of(new FetchPartition()));
+        var request = new FetchRequestData().setTopics(List.of(topic));
+
+        // From version 11 on, a follower serves the fetch.
+        for (short version = 4; version < 11; version++) {
+            FetchResponseData response =
+                    handler.askExactly(request, version, FetchResponseData.class);
+            assertThat(response.responses().getFirst().partitions().getFirst().errorCode())
+                    .isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER.code());
+        }
+    }
+
+    @Test
     void whoWaitsGetsWhatComes() throws Exception {
         CompletableFuture<FetchResponseData> answer = fetch();
         oneRecordComes();

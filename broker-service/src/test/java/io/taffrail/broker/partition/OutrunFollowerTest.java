@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
+import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,28 @@ class OutrunFollowerTest implements Clock {
         broker.otherHasAll();
         broker.fireTimers();
         assertThat(endOffset()).isEqualTo(17);
+    }
+
+    @Test
+    void aWaitingAppendTimesOutAndIsNotWritten() {
+        var results = new ArrayList<AppendResult>();
+        var batch = new BatchWriter(Compression.NONE, 1024);
+        batch.append(nowMs, null, new byte[1], List.of());
+        broker.partition()
+                .append(
+                        new PendingAppend(
+                                new AppendRequest(batch.build(), AppendOrigin.CLIENT),
+                                Acks.ALL,
+                                nanoTime() + 1_000_000,
+                                () -> {},
+                                results::add));
+        nowMs += 20;
+        broker.fireTimers();
+        assertThat(results).singleElement().asString().contains("REQUEST_TIMED_OUT");
+
+        broker.otherHasAll();
+        broker.fireTimers();
+        assertThat(endOffset()).isEqualTo(15);
     }
 
     @Test

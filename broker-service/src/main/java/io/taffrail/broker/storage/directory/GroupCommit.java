@@ -194,6 +194,7 @@ public final class GroupCommit implements LogSyncs {
     /** Only names and epochs were left to write, and they will fit when there is room. */
     private void tryLater(Sync job) {
         job.log.abandonSync(job.task);
+        job.onSynced.run();
         job.loop.schedule(FULL_DISK_RETRY_MS, () -> request(job.log, job.loop, job.onSynced));
     }
 

@@ -9,7 +9,8 @@ public interface LogSyncs extends AutoCloseable {
     /**
      * Requests that everything in the log becomes durable. On the log's loop.
      *
-     * @param onSynced runs on the loop each time the synced offset has moved
+     * @param onSynced runs on the loop each time the synced offset has moved, or a sync has met a
+     *     full disk
      */
     void request(PartitionLog log, Loop loop, Runnable onSynced);
 

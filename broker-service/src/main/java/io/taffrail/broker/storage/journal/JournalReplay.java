@@ -3,6 +3,7 @@ package io.taffrail.broker.storage.journal;
 import io.taffrail.broker.storage.LogFiles;
 import io.taffrail.kernel.disk.AppendFile;
 import io.taffrail.kernel.disk.Disk;
+import io.taffrail.kernel.disk.DiskFullException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -182,9 +183,26 @@ public final class JournalReplay {
         bytes += tail.bytes().remaining();
         int over = (int) Math.min(sizeBytes - tail.position(), tail.bytes().remaining());
         if (over > 0) {
-            segment.overwrite(tail.bytes().slice(0, over), tail.position());
+            overwrite(segment, tail.bytes().slice(0, over), tail.position());
         }
         segment.append(tail.bytes().slice(over, tail.bytes().remaining() - over));
+    }
+
+    /**
+     * Even identical bytes are written, since after a failed sync only the page cache may have
+     * them.
+     */
+    private static void overwrite(AppendFile segment, ByteBuffer bytes, long position)
+            throws IOException {
+        try {
+            segment.overwrite(bytes.duplicate(), position);
+        } catch (DiskFullException copyOnWrite) {
+            ByteBuffer present = ByteBuffer.allocate(bytes.remaining());
+            segment.read(present, position);
+            if (!present.flip().equals(bytes)) {
+                throw copyOnWrite;
+            }
+        }
     }
 
     /** Null when it is gone: retention has removed the segment, or the log was deleted. */

@@ -17,6 +17,9 @@ final class LogSync {
     private final String name;
     private @Nullable SyncTask running;
 
+    /** Whether the last sync met a full disk. */
+    boolean lacksSpace;
+
     /** The segments whose files that task uses. */
     private final List<Segment> pinned = new ArrayList<>();
 
@@ -140,6 +143,7 @@ final class LogSync {
                 task.upToOffset());
         end();
         durableSegment = null;
+        lacksSpace = true;
         state.isDirectoryDirty = true;
     }
 
@@ -149,6 +153,7 @@ final class LogSync {
                 "completed a sync to %d that was never started",
                 task.upToOffset());
         end();
+        lacksSpace = false;
         state.syncedEpochs = comingEpochs;
         state.syncedStartOffset = comingStartOffset;
 

@@ -224,6 +224,10 @@ public final class PartitionLog {
         sync.abandon(task);
     }
 
+    public boolean isSyncWaitingForSpace() {
+        return sync.lacksSpace && failure == null;
+    }
+
     /** The task ended in a failure of the disk: nothing holds the files any more. */
     public void failSync(SyncTask task, IOException cause) {
         sync.abandon(task);

@@ -1,5 +1,6 @@
 package io.taffrail.broker.storage.segment;
 
+import io.taffrail.kernel.disk.DiskFullException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,15 @@ public final class RetiredSegments {
     private record Retired(Segment segment, long delayMs, long sinceMs) {}
 
     public void add(Segment segment, long delayMs, long nowMs) throws IOException {
-        segment.renameAsDeleted();
+        try {
+            segment.renameAsDeleted();
+        } catch (IOException e) {
+            if (!DiskFullException.isLackOfSpace(e)) {
+                throw e;
+            }
+            // A longer name may need another directory block.
+            segment.deleteRenamed();
+        }
         retired.add(new Retired(segment, delayMs, nowMs));
     }
 

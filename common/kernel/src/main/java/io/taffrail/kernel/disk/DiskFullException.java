@@ -16,4 +16,12 @@ public final class DiskFullException extends IOException {
     public DiskFullException(String message) {
         super(message);
     }
+
+    /** The JDK gives the operating system's text and no error number. */
+    public static boolean isLackOfSpace(IOException e) {
+        String message = String.valueOf(e.getMessage());
+        return e instanceof DiskFullException
+                || message.contains("No space left")
+                || message.contains("quota exceeded");
+    }
 }

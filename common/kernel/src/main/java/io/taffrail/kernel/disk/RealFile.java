@@ -58,7 +58,6 @@ final class RealFile implements AppendFile {
         }
     }
 
-    /** The JDK gives the operating system's words and no error number. */
     static IOException translated(IOException e, Path path) {
         String message = e.getMessage();
         if (message != null && message.contains("Too many open files")) {
@@ -66,11 +65,9 @@ final class RealFile implements AppendFile {
                     "no file descriptor left to open " + path + ": increase the limit (ulimit -n)",
                     e);
         }
-        boolean isFull =
-                message != null
-                        && (message.contains("No space left")
-                                || message.contains("quota exceeded"));
-        return isFull ? new DiskFullException("no space left to write " + path, e) : e;
+        return DiskFullException.isLackOfSpace(e)
+                ? new DiskFullException("no space left to write " + path, e)
+                : e;
     }
 
     @Override
