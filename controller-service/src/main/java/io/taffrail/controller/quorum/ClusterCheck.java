@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -28,16 +29,23 @@ final class ClusterCheck {
 
     private final QuorumConfig config;
     private final Supplier<String> ownId;
+    private final BooleanSupplier isOnlyVoter;
     private final Consumer<Throwable> onBroken;
     private final Map<Integer, String> logged = new ConcurrentHashMap<>();
 
     /**
      * @param ownId empty while it is unknown; nothing is checked then
+     * @param isOnlyVoter whether the log lists this controller and no other
      * @param onBroken stops this controller
      */
-    ClusterCheck(QuorumConfig config, Supplier<String> ownId, Consumer<Throwable> onBroken) {
+    ClusterCheck(
+            QuorumConfig config,
+            Supplier<String> ownId,
+            BooleanSupplier isOnlyVoter,
+            Consumer<Throwable> onBroken) {
         this.config = config;
         this.ownId = ownId;
+        this.isOnlyVoter = isOnlyVoter;
         this.onBroken = onBroken;
     }
 
@@ -66,10 +74,20 @@ final class ClusterCheck {
     }
 
     /** Whether Raft messages of that controller are accepted. Waits for its response. */
-    boolean admits(int senderId) {
+    boolean admits(int senderId, boolean isLeader) {
         String own = ownId.get();
         Optional<QuorumConfig.Peer> sender =
                 config.peers().stream().filter(peer -> peer.id() == senderId).findFirst();
+        // An only voter takes part in every voter change, so its own cluster has no other leader.
+        if (sender.isEmpty() && config.peers().size() == 1 && isOnlyVoter.getAsBoolean()) {
+            if (isLeader) {
+                onBroken.accept(
+                        new UnreadableMetadata(
+                                "controller %d is the only voter of the log in %s, but controller %d leads a cluster that has a member at this address: restore this node's current data directory, or run `taffrail up --join` with an empty one"
+                                        .formatted(config.nodeId(), config.directory(), senderId)));
+            }
+            return false;
+        }
         if (own.isEmpty() || sender.isEmpty()) {
             return true;
         }

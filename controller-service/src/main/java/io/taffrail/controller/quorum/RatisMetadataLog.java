@@ -58,7 +58,7 @@ public final class RatisMetadataLog implements MetadataLog {
 
     private volatile boolean isLeader;
     private volatile int leaderId = -1;
-    private @Nullable RaftServer server;
+    private volatile @Nullable RaftServer server;
     private @Nullable QuorumJoin admission;
     private @Nullable RatisVoters voters;
     private @Nullable VoterAudit audit;
@@ -75,7 +75,9 @@ public final class RatisMetadataLog implements MetadataLog {
         this.chance = new SplittableRandom(seed);
         this.onBroken = onBroken;
         this.clusterId = new ClusterIdFile(config.directory());
-        this.clusterCheck = new ClusterCheck(config, clusterId::id, onBroken);
+        this.clusterCheck =
+                new ClusterCheck(
+                        config, clusterId::id, () -> RatisStatus.isOnlyVoter(server), onBroken);
         state.listen(clusterId);
     }
 
@@ -148,7 +150,7 @@ public final class RatisMetadataLog implements MetadataLog {
         // A quorum of one loads none of gRPC's classes.
         return config.isAlone()
                 ? parameters
-                : new SenderFilter(clusterCheck::admits).addTo(parameters);
+                : new SenderFilter(config.nodeId(), clusterCheck).addTo(parameters);
     }
 
     /**

@@ -1,10 +1,12 @@
 package io.taffrail.controller.quorum;
 
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
@@ -33,6 +35,19 @@ final class RatisStatus {
                         members(config, division),
                         lastIndexes(config, division),
                         silences(config, info)));
+    }
+
+    /** Whether the log lists this server and no other; false while the log is not open. */
+    static boolean isOnlyVoter(@Nullable RaftServer server) {
+        try {
+            return server != null
+                    && server.getDivision(RatisNames.GROUP).getRaftConf().getAllPeers().stream()
+                            .map(RaftPeer::getId)
+                            .toList()
+                            .equals(List.of(server.getId()));
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Who votes as the log says, which may no longer be who voted when the quorum began. */

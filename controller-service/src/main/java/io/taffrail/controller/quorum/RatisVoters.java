@@ -165,8 +165,8 @@ final class RatisVoters {
             case ReconfigurationTimeoutException _ ->
                     Refused.because(
                             Rejection.REQUEST_TIMED_OUT,
-                            "controller %d did not catch up, so the voters are unchanged: start it with an empty"
-                                    + " directory at the address that you specified",
+                            "controller %d did not catch up, so the voters are unchanged: start it with that id and"
+                                    + " an empty directory at the address that you specified",
                             change.id());
             case null, default -> unknownOutcome(change, cause);
         };

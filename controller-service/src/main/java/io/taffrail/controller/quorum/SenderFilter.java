@@ -3,7 +3,6 @@ package io.taffrail.controller.quorum;
 import static java.util.Objects.requireNonNull;
 
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.IntPredicate;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.server.GrpcServices;
@@ -24,21 +23,21 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps Raft messages from Ratis until their sender is admitted. A connection belongs to one
- * process, so it is checked once.
+ * Keeps Raft messages from Ratis unless they are for this controller and their sender is admitted.
+ * Ratis does not check the recipient, so one process would count as every voter that has its
+ * address. A connection belongs to one process, so its sender is checked once.
  */
 final class SenderFilter extends ServerTransportFilter implements ServerInterceptor {
 
     private static final Attributes.Key<AtomicBoolean> IS_ADMITTED =
             Attributes.Key.create("isAdmitted");
 
-    private final IntPredicate admits;
+    private final int nodeId;
+    private final ClusterCheck check;
 
-    /**
-     * @param admits takes a controller's id; may wait
-     */
-    SenderFilter(IntPredicate admits) {
-        this.admits = admits;
+    SenderFilter(int nodeId, ClusterCheck check) {
+        this.nodeId = nodeId;
+        this.check = check;
     }
 
     /** Adds this filter to the server that is built from the parameters. */
@@ -68,21 +67,28 @@ final class SenderFilter extends ServerTransportFilter implements ServerIntercep
             @Override
             public void onMessage(Q message) {
                 RaftRpcRequestProto header = header(message);
-                if (header != null && !isRejected && !isAdmitted.get()) {
-                    if (admits.test(RatisNames.id(RaftPeerId.valueOf(header.getRequestorId())))) {
+                if (header != null && !isRejected) {
+                    int sender = RatisNames.id(RaftPeerId.valueOf(header.getRequestorId()));
+                    int recipient = RatisNames.id(RaftPeerId.valueOf(header.getReplyId()));
+                    boolean isLeader = !(message instanceof RequestVoteRequestProto);
+                    if (recipient != nodeId) {
+                        reject("this is controller %d, not %d".formatted(nodeId, recipient));
+                    } else if (isAdmitted.get() || check.admits(sender, isLeader)) {
                         isAdmitted.set(true);
                     } else {
-                        isRejected = true;
-                        call.close(
-                                Status.FAILED_PRECONDITION.withDescription(
-                                        "the sender belongs to another cluster, or cannot be reached at its address in"
-                                                + " taffrail.controller.peers"),
-                                new Metadata());
+                        reject(
+                                "the sender belongs to another cluster, or cannot be reached at its address in"
+                                        + " taffrail.controller.peers");
                     }
                 }
                 if (!isRejected) {
                     super.onMessage(message);
                 }
+            }
+
+            private void reject(String reason) {
+                isRejected = true;
+                call.close(Status.FAILED_PRECONDITION.withDescription(reason), new Metadata());
             }
 
             @Override

@@ -36,7 +36,9 @@ class LostDiskTest {
             }
             controllers.awaitVoters(1, 2, 3);
             for (int id = 1; id <= 3; id++) {
-                assertThat(controllers.directory(id).resolve("joining")).doesNotExist();
+                Path marker = controllers.directory(id).resolve("joining");
+                await().atMost(Duration.ofSeconds(30))
+                        .untilAsserted(() -> assertThat(marker).doesNotExist());
             }
         }
     }

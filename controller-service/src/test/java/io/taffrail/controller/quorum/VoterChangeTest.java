@@ -180,6 +180,48 @@ class VoterChangeTest {
     }
 
     @Test
+    void aControllerCannotBeAddedUnderAnotherId() throws Exception {
+        try (var controllers = new ThreeControllers(directory, 10_000).startAll()) {
+            controllers.foundWithABroker();
+            QuorumConfig.Peer voter = controllers.peer(controllers.follower());
+            var alias = new QuorumConfig.Peer(4, voter.host(), voter.port());
+
+            assertThat(change(controllers, new VoterChange.Add(alias))).isInstanceOf(Refused.class);
+
+            controllers.awaitVoters(1, 2, 3);
+        }
+    }
+
+    @Test
+    void aMemberThatStartsANewClusterAtItsAddressStops() throws Exception {
+        try (var controllers = new ThreeControllers(directory, 10_000).startAll()) {
+            controllers.foundWithABroker();
+            int lost = controllers.follower();
+            controllers.stop(lost);
+            controllers.wipe(lost);
+            PeerPorts.awaitFree(controllers.peer(lost).port());
+            var failure = new CompletableFuture<Throwable>();
+            var config =
+                    new QuorumConfig(
+                            lost,
+                            List.of(controllers.peer(lost)),
+                            controllers.directory(lost),
+                            300,
+                            10_000);
+
+            try (var first =
+                    new RatisMetadataLog(
+                            config.joinable(true), Clock.system(), 9, failure::complete)) {
+                first.start();
+
+                assertThat(failure.get(60, TimeUnit.SECONDS))
+                        .hasMessageContaining("taffrail up --join");
+                assertThat(first.image().nodes()).isEmpty();
+            }
+        }
+    }
+
+    @Test
     void whatMakesNoSenseIsRefused() throws Exception {
         try (var controllers = new ThreeControllers(directory, 10_000).startAll()) {
             controllers.foundWithABroker();
