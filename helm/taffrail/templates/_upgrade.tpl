@@ -38,8 +38,15 @@
 {{- if not (has "transition" (list $from $to)) -}}
 {{- fail (printf "security.enabled cannot change to %t in one upgrade, because secured and unsecured nodes cannot communicate. First upgrade with security.enabled=true and security.transition=true. See docs/guides/kubernetes-operations.md." $root.Values.security.enabled) -}}
 {{- end -}}
-{{- /* A transition that cannot start, for example without its certificate, can be undone. */ -}}
-{{- if and (eq $to "secured") (not (include "taffrail.isRolledOut" $live)) -}}
+{{- /* A transition that cannot start, for example without its certificate, can be undone, unless its pods were secured before. */ -}}
+{{- $needsRollout := eq $to "secured" -}}
+{{- $revision := (default dict $live.status).currentRevision -}}
+{{- if and (eq $to "open") $revision -}}
+{{- with lookup "apps/v1" "ControllerRevision" $root.Release.Namespace $revision -}}
+{{- $needsRollout = eq (include "taffrail.securityOf" .data) "secured" -}}
+{{- end -}}
+{{- end -}}
+{{- if and $needsRollout (not (include "taffrail.isRolledOut" $live)) -}}
 {{- fail (printf "security.transition cannot be disabled yet: not all pods of %s are updated and ready. Wait for `kubectl --namespace %s rollout status %s/%s`." $live.metadata.name $root.Release.Namespace (lower $live.kind) $live.metadata.name) -}}
 {{- end -}}
 {{- end -}}

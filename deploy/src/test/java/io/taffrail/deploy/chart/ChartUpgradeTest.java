@@ -195,6 +195,36 @@ class ChartUpgradeTest {
     }
 
     @Test
+    void securityIsDisabledOnlyAfterAllPodsAreInTransition() throws Exception {
+        String open = "gateway.kind=StatefulSet";
+        rolledOut("plain", SECURED);
+        // The controller manager would record the template of the running pods.
+        String template =
+                cluster.kubectl(
+                        "get", "statefulset", "plain-broker", "-o", "jsonpath={.spec.template}");
+        Path revision =
+                Files.writeString(
+                        directory.resolve("revision.yaml"),
+                        "{apiVersion: apps/v1, kind: ControllerRevision, metadata: {name: plain-1}, revision: 1, data: {spec: {template: %s}}}"
+                                .formatted(template));
+        cluster.kubectl("create", "--validate=false", "-f", revision.toString());
+        cluster.kubectl(
+                "patch",
+                "statefulset",
+                "plain-broker",
+                "--subresource=status",
+                "--type=merge",
+                "-p",
+                "{\"status\":{\"currentRevision\":\"plain-1\"}}");
+        applied("plain", SECURED + ",security.transition=true");
+
+        rejected("plain", open, "not all pods of plain-broker are updated and ready");
+
+        cluster.finishRollout("plain");
+        applied("plain", open);
+    }
+
+    @Test
     void externalClientsGetOneBootstrapService() throws Exception {
         rolledOut(
                 "out",
