@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
@@ -38,6 +39,7 @@ import tools.jackson.databind.JsonNode;
 final class Membership {
 
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
+    private static final String NODE_SECRET_FILE = "taffrail.security.node-secret-file";
     private static final int DEFAULT_PORT = 9093;
     private static final int PORT_MAX = 65_534;
     private static final int CONNECT_MS = 3_000;
@@ -176,7 +178,7 @@ final class Membership {
         UpChecks.require(places, command);
         UpChecks.requireControllerPorts(places, port);
         if (client != null && isNew) {
-            return join(client, host, port, places);
+            return join(client, host, port, places, environment);
         }
         if (known != null && known.peers().size() > 1) {
             return known;
@@ -255,7 +257,8 @@ final class Membership {
     }
 
     /** The member file comes last: without it, an interrupted join starts over. */
-    private MemberFile join(JoinClient client, String host, int port, UpPlaces places)
+    private MemberFile join(
+            JoinClient client, String host, int port, UpPlaces places, Environment environment)
             throws IOException {
         JsonNode admission = client.join(host, port + 1);
         var joined =
@@ -266,8 +269,17 @@ final class Membership {
                         true,
                         admission.path("peers").valueStream().map(JsonNode::asString).toList());
         requireReachable(joined);
-        if (!admission.path("files").isEmpty()) {
-            secure(admission.path("files"), places.advertisedHost());
+        JsonNode files = admission.path("files");
+        String ownSecret = Binder.get(environment).bind(NODE_SECRET_FILE, String.class).orElse("");
+        if (!ownSecret.isBlank()) {
+            // The operator has installed the security settings, which must not be overwritten.
+            requireSameSecret(Path.of(ownSecret), files);
+        } else if (!files.isEmpty()) {
+            secure(files, places.advertisedHost());
+        } else if (admission.path("requires_node_secret").asBoolean(false)) {
+            throw new IllegalArgumentException(
+                    "the cluster is secured, but %s does not have the CA's key to issue a certificate: install a certificate, the node secret and the security settings on this node first (docs/guides/security.md)"
+                            .formatted(client.url()));
         }
         if (!admission.path("is_replacement").asBoolean()) {
             ControllerProperties.prepareJoin(places.controllerData());
@@ -311,17 +323,22 @@ final class Membership {
         }
     }
 
-    /** The settings come last, because they make the other files count. */
-    private void secure(JsonNode files, String host) throws IOException {
-        Function<String, String> text = name -> files.path(name).asString();
-        Path security = data.resolve("security");
-        Path secret = security.resolve("node.secret");
-        if (Files.exists(secret)
-                && !Files.readString(secret).equals(text.apply("security/node.secret"))) {
+    private void requireSameSecret(Path own, JsonNode files) throws IOException {
+        String secret = files.path("security/node.secret").asString("").strip();
+        if (!secret.isEmpty()
+                && Files.exists(own)
+                && !Files.readString(own).strip().equals(secret)) {
             throw new IllegalArgumentException(
                     "%s was secured for another cluster; nothing was changed: join with an empty directory, without `taffrail secure`"
                             .formatted(data));
         }
+    }
+
+    /** The settings come last, because they make the other files count. */
+    private void secure(JsonNode files, String host) throws IOException {
+        Function<String, String> text = name -> files.path(name).asString();
+        Path security = data.resolve("security");
+        requireSameSecret(security.resolve("node.secret"), files);
         Files.createDirectories(
                 security,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.cli.command.SignIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Nodes in this process join, rebalance and leave. {@code GrowTest} does so with processes, under
@@ -78,6 +81,45 @@ class JoinTest {
     @AfterEach
     void stop() {
         running.values().parallelStream().forEach(Standalone::close);
+        SignIn.read(Optional.empty());
+    }
+
+    @Test
+    @Tag("swarm")
+    void aNodeNeedsAndKeepsItsOwnSecuritySettings() throws Exception {
+        Path first = directory.resolve("a");
+        Path second = directory.resolve("b");
+        TaffrailCommand.run("secure", "--data", first.toString());
+        http = up("a", "--cluster", "--controller-port", "" + FreePorts.nextPair()).httpUrl();
+        String credentials = "--command-config " + first.resolve("clients/client.properties");
+        String invitation =
+                JsonMapper.shared()
+                        .readTree(run(credentials + " cluster invite --format json"))
+                        .path("invitation")
+                        .asString();
+        String[] joining = {
+            "--join",
+            http,
+            "--invitation",
+            invitation,
+            "--controller-port",
+            "" + FreePorts.nextPair()
+        };
+
+        Path key = Files.move(first.resolve("security/ca.key"), directory.resolve("ca.key"));
+        assertThatThrownBy(() -> up("b", joining)).hasMessageContaining("install a certificate");
+        Files.move(key, first.resolve("security/ca.key"));
+
+        Files.createDirectories(second.resolve("security"));
+        for (String name : List.of("node.pem", "ca.pem", "node.secret", "first-users")) {
+            Files.copy(first.resolve("security/" + name), second.resolve("security/" + name));
+        }
+        Files.copy(first.resolve("security.properties"), second.resolve("security.properties"));
+        up("b", joining);
+
+        assertThat(second.resolve("security/node.pem"))
+                .hasSameBinaryContentAs(first.resolve("security/node.pem"));
+        assertThat(second.resolve("security/ca.key")).doesNotExist();
     }
 
     @Test

@@ -127,10 +127,8 @@ public final class BrokerCommand {
         if (moves.run(
                 "brokers/" + id + "/decommission",
                 null,
-                progress ->
-                        progress.path("decommissioning_broker_ids")
-                                .valueStream()
-                                .noneMatch(each -> each.asInt() == id))) {
+                progress -> lists(progress.path("waiting_for_broker_ids"), id),
+                progress -> !lists(progress.path("decommissioning_broker_ids"), id))) {
             if (moves.get("/brokers/-/drain")
                     .path("data")
                     .valueStream()
@@ -143,6 +141,10 @@ public final class BrokerCommand {
             moves.report("broker " + id + " is decommissioned");
         }
         return 0;
+    }
+
+    private static boolean lists(JsonNode ids, int id) {
+        return ids.valueStream().anyMatch(each -> each.asInt() == id);
     }
 
     private static String sentence(int id, boolean end, boolean dryRun, int ledBefore, int ledNow) {

@@ -59,7 +59,11 @@ public final class RebalanceCommand implements Callable<Integer> {
         body.put("topics", topics);
         body.put("throttle_bytes_per_second", moves.throttle());
         if (!isStatus && !isCancel) {
-            if (moves.run("rebalance", body, progress -> !ReplicaMoves.isInProgress(progress))) {
+            if (moves.run(
+                    "rebalance",
+                    body,
+                    _ -> false,
+                    progress -> !ReplicaMoves.isInProgress(progress))) {
                 moves.report("the rebalance is complete");
             }
             return 0;

@@ -85,10 +85,15 @@ final class ReplicaMoves {
     }
 
     /**
+     * @param mayStart given the progress of a rebalance, whether to start without waiting for it
      * @param isDone given the progress
      * @return whether it waited until the end
      */
-    boolean run(String path, @Nullable Object body, Predicate<JsonNode> isDone)
+    boolean run(
+            String path,
+            @Nullable Object body,
+            Predicate<JsonNode> mayStart,
+            Predicate<JsonNode> isDone)
             throws InterruptedException {
         GatewayClient gateway = on.gateway();
         Long rate = throttle();
@@ -101,9 +106,10 @@ final class ReplicaMoves {
                                 + "/broker-configs/rebalance.throttle.bytes.per.second",
                         Map.of("value", rate.toString()));
             }
-            if (!isDetached && isInProgress(progress())) {
+            Predicate<JsonNode> isTurn = mayStart.or(now -> !isInProgress(now));
+            if (!isDetached && !isTurn.test(progress())) {
                 System.err.println("waiting for the rebalance in progress");
-                follow(now -> !isInProgress(now));
+                follow(isTurn);
             }
         }
         JsonNode plan =
@@ -234,7 +240,7 @@ final class ReplicaMoves {
                                 ? ""
                                 : "; waiting for brokers "
                                         + down
-                                        + ", which are down: start them, or run `taffrail cluster rebalance --cancel`");
+                                        + ", which are down: start or decommission them, or run `taffrail cluster rebalance --cancel`");
     }
 
     private static String time(long seconds) {

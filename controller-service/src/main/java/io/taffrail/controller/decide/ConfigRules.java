@@ -47,16 +47,20 @@ final class ConfigRules {
             return Decision.unchanged(new Refused(missing.get()));
         }
         Map<String, String> before = image.configs(command.resource());
-        var after = new TreeMap<String, String>(command.replacesAll() ? Map.of() : before);
+        var after =
+                new TreeMap<String, String>(
+                        command.replacesAll() ? RebalanceRules.managed(before) : before);
         for (ConfigEdit edit : command.edits()) {
             Optional<Rejected> refusal = apply(command.resource(), edit, after);
             if (refusal.isPresent()) {
                 return Decision.unchanged(new Refused(refusal.get()));
             }
         }
-        Optional<Rejected> premature = AgreedSettings.premature(image, after);
-        if (premature.isPresent()) {
-            return Decision.unchanged(new Refused(premature.get()));
+        Optional<Rejected> objection =
+                AgreedSettings.premature(image, after)
+                        .or(() -> RebalanceRules.lostMembers(before, after));
+        if (objection.isPresent()) {
+            return Decision.unchanged(new Refused(objection.get()));
         }
         Optional<Rejected> refusal =
                 switch (command.resource().type()) {

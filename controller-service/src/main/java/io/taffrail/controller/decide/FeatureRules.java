@@ -19,6 +19,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.UnreadableMetadata;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -130,6 +131,12 @@ public final class FeatureRules {
             events.addAll(AccountRules.withdrawn(image.access()));
         }
         if (command.level() < RulesLevels.RESIZING) {
+            List<Integer> joined = RebalanceRules.joinedBrokers(image);
+            if (joined.size() > 1) {
+                return refuse(
+                        "%s %d does not support joined nodes, but nodes %s have joined each other: decommission all but one first",
+                        RULES, command.level(), joined);
+            }
             events.addAll(RebalanceRules.withdrawn(image));
         }
         if (command.level() < AgreedSettings.LEVEL) {

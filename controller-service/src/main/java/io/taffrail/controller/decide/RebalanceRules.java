@@ -9,19 +9,22 @@ import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.command.ControllerCommand.UnregisterNode;
 import io.taffrail.kernel.balance.JoinedNode;
 import io.taffrail.kernel.balance.RebalanceState;
-import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
-import io.taffrail.kernel.metadata.StateTopics;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -30,8 +33,9 @@ import java.util.stream.Stream;
  */
 public final class RebalanceRules {
 
-    private static final int SAFE_REPLICAS = 3;
-    private static final int SAFE_IN_SYNC = 2;
+    /** State that is stored as settings. */
+    private static final Set<String> MANAGED =
+            Set.of(RebalanceConfigs.MEMBERS, RebalanceConfigs.STATE, RebalanceConfigs.DECOMMISSION);
 
     private RebalanceRules() {}
 
@@ -48,20 +52,12 @@ public final class RebalanceRules {
         if (elections.size() == LeaderBalance.ELECTIONS_MAX) {
             return commands;
         }
-        if (state.replicationFactor() >= SAFE_REPLICAS) {
-            EffectiveConfigs configs = EffectiveConfigs.ofCluster(image);
-            StateTopics.names().stream()
-                    .sorted()
-                    .filter(name ->
-                            image.topic(name) != null
-                                    && configs.topicInt(name, TopicConfigs.MIN_INSYNC_REPLICAS)
-                                            < SAFE_IN_SYNC)
-                    .forEach(name ->
-                            commands.add(
-                                    new AlterConfigs(
-                                            ConfigResource.topic(name),
-                                            List.of(minInSync(SAFE_IN_SYNC)),
-                                            false)));
+        for (String name : state.grownInternalTopics(image)) {
+            commands.add(
+                    new AlterConfigs(
+                            ConfigResource.topic(name),
+                            List.of(minInSync(RebalanceState.INTERNAL_MIN_IN_SYNC)),
+                            false));
         }
         var edits = new ArrayList<ConfigEdit>();
         if (state.minInSync() > 0) {
@@ -119,6 +115,36 @@ public final class RebalanceRules {
                         .anyMatch(edit ->
                                 edit.operation() != ConfigEdit.Operation.DELETE
                                         && RebalanceConfigs.NAMES.contains(edit.key()));
+    }
+
+    /** The settings that remain when a request replaces all others. */
+    static Map<String, String> managed(Map<String, String> settings) {
+        var managed = new TreeMap<>(settings);
+        managed.keySet().retainAll(MANAGED);
+        return managed;
+    }
+
+    /** Without its entry, a decommissioned node would exit and remain a voter. */
+    static Optional<Rejected> lostMembers(Map<String, String> before, Map<String, String> after) {
+        String members = before.getOrDefault(RebalanceConfigs.MEMBERS, "");
+        return members.isEmpty()
+                        || (after.getOrDefault(RebalanceConfigs.MEMBERS, "") + ",")
+                                .startsWith(members + ",")
+                ? Optional.empty()
+                : Optional.of(
+                        new Rejected(
+                                Rejection.INVALID_CONFIG,
+                                "entries of %s cannot be changed or removed: to remove a node, run `taffrail broker decommission`"
+                                        .formatted(RebalanceConfigs.MEMBERS)));
+    }
+
+    /** The registered brokers that run in one process with a controller. */
+    static List<Integer> joinedBrokers(MetadataImage image) {
+        return JoinedNode.all(image).stream()
+                .map(JoinedNode::brokerId)
+                .distinct()
+                .filter(id -> image.node(id) != null)
+                .toList();
     }
 
     /** Removes the settings that lower levels reject. */

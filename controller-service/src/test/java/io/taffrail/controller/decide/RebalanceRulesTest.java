@@ -94,6 +94,50 @@ class RebalanceRulesTest {
     }
 
     @Test
+    void membersAreOnlyAppended() {
+        String members = "1@a:9094,2@b:9094";
+        given.when(set(ConfigResource.ALL_BROKERS, RebalanceConfigs.MEMBERS, members));
+        given.when(set(ConfigResource.broker(3), RebalanceConfigs.DECOMMISSION, DIRECTORY_OF_3));
+        var delete = new ConfigEdit(RebalanceConfigs.MEMBERS, ConfigEdit.Operation.DELETE, null);
+        var append =
+                new ConfigEdit(RebalanceConfigs.MEMBERS, ConfigEdit.Operation.APPEND, "4@d:9094");
+
+        assertThat(
+                        given.refusal(
+                                new AlterConfigs(
+                                        ConfigResource.ALL_BROKERS, List.of(delete), false)))
+                .isEqualTo(Rejection.INVALID_CONFIG);
+        assertThat(
+                        given.refusal(
+                                set(
+                                        ConfigResource.ALL_BROKERS,
+                                        RebalanceConfigs.MEMBERS,
+                                        members + "0")))
+                .isEqualTo(Rejection.INVALID_CONFIG);
+        assertThat(given.when(new UpdateFeature(RulesLevels.FEATURE, (short) 5, true)).toString())
+                .contains("nodes [1, 2] have joined each other");
+        given.when(new AlterConfigs(ConfigResource.ALL_BROKERS, List.of(), true));
+        given.when(new AlterConfigs(ConfigResource.broker(3), List.of(), true));
+        given.when(new AlterConfigs(ConfigResource.ALL_BROKERS, List.of(append), false));
+
+        assertThat(given.image.configs(ConfigResource.ALL_BROKERS))
+                .isEqualTo(Map.of(RebalanceConfigs.MEMBERS, members + ",4@d:9094"));
+        assertThat(RebalanceConfigs.isDecommissioned(given.image, 3)).isTrue();
+    }
+
+    @Test
+    void anInternalTopicThatHasNotGrownKeepsItsMinimum() {
+        given.topic(StateTopics.SCHEMAS, List.of(List.of(1, 2)));
+        given.when(set(ConfigResource.topic(StateTopics.SCHEMAS), "min.insync.replicas", "1"));
+
+        RebalanceRules.finish(given.image, new RebalanceState(5, 1, 100, 3, 0, true))
+                .forEach(given::when);
+
+        assertThat(given.image.configs(ConfigResource.topic(StateTopics.SCHEMAS)))
+                .containsEntry("min.insync.replicas", "1");
+    }
+
+    @Test
     void lowerLevelsHaveNoneOfTheSettings() {
         AlterConfigs throttle = set(ConfigResource.ALL_BROKERS, RebalanceConfigs.THROTTLE, "5");
         given.when(throttle);

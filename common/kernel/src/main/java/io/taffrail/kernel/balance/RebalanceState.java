@@ -1,8 +1,13 @@
 package io.taffrail.kernel.balance;
 
+import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.RebalanceConfigs;
+import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.StateTopics;
+import io.taffrail.kernel.metadata.TopicImage;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +27,9 @@ public record RebalanceState(
         int replicationFactor,
         int minInSync,
         boolean isSubmitted) {
+
+    /** The {@code min.insync.replicas} of an internal topic that has grown to three replicas. */
+    public static final int INTERNAL_MIN_IN_SYNC = 2;
 
     private static final Pattern FORMAT =
             Pattern.compile(
@@ -43,6 +51,39 @@ public record RebalanceState(
                         Integer.parseInt(fields.group(5)),
                         Boolean.parseBoolean(fields.group(6)))
                 : new RebalanceState(0, 0, 0, 0, 0, true);
+    }
+
+    /**
+     * The internal topics whose minimum must rise when this rebalance ends. If it was cancelled,
+     * only some have their new replicas.
+     */
+    public List<String> grownInternalTopics(MetadataImage image) {
+        if (replicationFactor <= INTERNAL_MIN_IN_SYNC) {
+            return List.of();
+        }
+        EffectiveConfigs configs = EffectiveConfigs.ofCluster(image);
+        return StateTopics.names().stream()
+                .sorted()
+                .filter(name -> {
+                    TopicImage topic = image.topic(name);
+                    return topic != null
+                            && topic.partitions().stream()
+                                    .allMatch(each -> each.replicas().size() > INTERNAL_MIN_IN_SYNC)
+                            && configs.topicInt(name, TopicConfigs.MIN_INSYNC_REPLICAS)
+                                    < INTERNAL_MIN_IN_SYNC;
+                })
+                .toList();
+    }
+
+    /** This rebalance, extended by the moves of a further plan. */
+    public RebalanceState extendedBy(RebalanceState next) {
+        return new RebalanceState(
+                startedMs,
+                Math.max(partitions, next.partitions),
+                bytes + next.bytes,
+                replicationFactor,
+                minInSync,
+                false);
     }
 
     public RebalanceState submitted() {

@@ -128,6 +128,7 @@ public final class MembersController {
                             broker,
                             gateway,
                             true,
+                            nodeSecretFile != null,
                             peers,
                             files));
         }
@@ -155,6 +156,7 @@ public final class MembersController {
                         id,
                         NodeRole.FIRST_GATEWAY_ID + id,
                         false,
+                        nodeSecretFile != null,
                         peers,
                         files));
     }

@@ -91,9 +91,9 @@ final class RebalanceDraft {
                         new Partition(
                                 topic.name(),
                                 each.partition(),
-                                each.replicas(),
+                                each.targetReplicas(),
                                 bytes(storage, each.leader(), topic, each),
-                                Math.max(factor, each.replicas().size()),
+                                Math.max(factor, each.targetReplicas().size()),
                                 isMovable));
             }
         }

@@ -112,6 +112,7 @@ final class RebalanceResources {
             @JsonProperty("broker_id") int brokerId,
             @JsonProperty("gateway_id") int gatewayId,
             @JsonProperty("is_replacement") boolean isReplacement,
+            @JsonProperty("requires_node_secret") boolean requiresNodeSecret,
             List<String> peers,
             Map<String, String> files) {}
 }

@@ -34,7 +34,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +71,26 @@ record Rebalances(
                 .toList();
     }
 
+    /** The brokers that are down, and without which moves in progress cannot complete. */
+    private static List<Integer> waitingFor(MetadataImage image) {
+        return image.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .filter(PartitionImage::isReassigning)
+                .flatMap(each -> each.targetReplicas().stream())
+                .distinct()
+                .filter(id -> {
+                    NodeImage node = image.node(id);
+                    return node == null || node.fenced();
+                })
+                .sorted()
+                .toList();
+    }
+
+    /** Moves that wait for a leaving broker would never complete, so they are planned again. */
+    static boolean mayPlan(MetadataImage image, Set<Integer> leaving) {
+        return !isInProgress(image) || waitingFor(image).stream().anyMatch(leaving::contains);
+    }
+
     static void requireLevel(MetadataImage image) {
         int level = image.featureLevel(RulesLevels.FEATURE);
         if (level < RulesLevels.RESIZING) {
@@ -85,7 +104,7 @@ record Rebalances(
     RebalanceDraft draft(RebalanceRequest request, Set<Integer> leaving, boolean isRepair) {
         MetadataImage image = metadata.image();
         requireLevel(image);
-        if (isInProgress(image)) {
+        if (!mayPlan(image, leaving)) {
             throw Cluster.rejected(
                     Rejection.REASSIGNMENT_IN_PROGRESS,
                     "A rebalance or reassignment is in progress. Wait for it, or run `taffrail cluster rebalance --cancel`.");
@@ -127,7 +146,7 @@ record Rebalances(
                 request.topics() == null
                         ? Objects.requireNonNullElse(request.replicationFactor(), 0)
                         : 0;
-        var state =
+        var planned =
                 new RebalanceState(
                         clock.nowMs(),
                         moves.size(),
@@ -135,6 +154,8 @@ record Rebalances(
                         factor,
                         minInSync,
                         false);
+        RebalanceState running = RebalanceState.of(metadata.image());
+        RebalanceState state = running == null ? planned : running.extendedBy(planned);
         var changes = new ArrayList<ConfigChange>();
         defaults.forEach((name, value) -> changes.add(new ConfigChange(name, value)));
         if (request.throttle() != null) {
@@ -149,11 +170,18 @@ record Rebalances(
         try {
             reassign(moves);
         } catch (ProblemException e) {
-            // The moves that were accepted go on, but min.insync.replicas must not rise.
+            // The moves that were accepted go on, but the cluster's min.insync.replicas must not
+            // rise.
             set(
                     ConfigResource.ALL_BROKERS,
                     RebalanceConfigs.STATE,
-                    new RebalanceState(state.startedMs(), moves.size(), state.bytes(), 0, 0, true)
+                    new RebalanceState(
+                                    state.startedMs(),
+                                    moves.size(),
+                                    state.bytes(),
+                                    state.replicationFactor(),
+                                    0,
+                                    true)
                             .encode());
             throw e;
         }
@@ -174,6 +202,7 @@ record Rebalances(
 
     /** Partitions that have completed their move keep their new replicas. */
     void cancel() {
+        RebalanceState state = RebalanceState.of(metadata.image());
         for (NodeImage node : RebalanceConfigs.leaving(metadata.image())) {
             set(ConfigResource.broker(node.id()), RebalanceConfigs.DECOMMISSION, null);
         }
@@ -181,6 +210,14 @@ record Rebalances(
         await(image -> RebalanceState.of(image) == null);
         reassign(moving(metadata.image()).stream().map(each -> new Move(each, null)).toList());
         await(image -> !isInProgress(image));
+        if (state != null) {
+            for (String topic : state.grownInternalTopics(metadata.image())) {
+                set(
+                        ConfigResource.topic(topic),
+                        TopicConfigs.MIN_INSYNC_REPLICAS,
+                        Integer.toString(RebalanceState.INTERNAL_MIN_IN_SYNC));
+            }
+        }
     }
 
     void set(ConfigResource resource, String name, @Nullable String value) {
@@ -238,15 +275,10 @@ record Rebalances(
                             response.accept(known -> storage.put(id, known), _ -> {}));
         }
         var traffic = new CopyTraffic();
-        var down = new TreeSet<Integer>();
         boolean isKnown = true;
         for (TopicImage topic : image.topics()) {
             for (PartitionImage each : topic.partitions()) {
                 for (int id : each.isReassigning() ? each.targetReplicas() : List.<Integer>of()) {
-                    NodeImage node = image.node(id);
-                    if (node == null || node.fenced()) {
-                        down.add(id);
-                    }
                     if (!each.isr().contains(id)) {
                         isKnown &= storage.containsKey(each.leader()) && storage.containsKey(id);
                         traffic.add(
@@ -270,7 +302,7 @@ record Rebalances(
                 isKnown ? traffic.bytes() : null,
                 isKnown && state != null ? seconds(state, traffic, throttle) : null,
                 throttle,
-                List.copyOf(down),
+                waitingFor(image),
                 leavingBrokers(image));
     }
 

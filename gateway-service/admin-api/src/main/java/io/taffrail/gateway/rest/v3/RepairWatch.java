@@ -66,7 +66,7 @@ public final class RepairWatch implements AutoCloseable {
                     && !due.isEmpty()
                     && !image.gateways().isEmpty()
                     && image.gateways().getFirst().id() == nodeId
-                    && !Rebalances.isInProgress(image)) {
+                    && Rebalances.mayPlan(image, due)) {
                 repair(due);
             }
         } catch (RuntimeException e) {

@@ -47,6 +47,7 @@ public final class AuditedRoutes extends HttpFilter {
             POST   /v3/clusters/{cluster}/stray-logs:remove STRAY_LOG_REMOVED
             POST   /v3/clusters/{cluster}/quorum/voters VOTER_ADDED
             DELETE /v3/clusters/{cluster}/quorum/voters/{controller} VOTER_REMOVED
+            POST   /v3/clusters/{cluster}/members JOIN_ACCEPTED
             POST   /v3/clusters/{cluster}/topics/{topic}/records:delete RECORDS_DELETED topic
             DELETE /v3/clusters/{cluster}/topics/{topic}/partitions/{partition}/transactions/{producer} TRANSACTION_ABORTED topic
             DELETE /v3/clusters/{cluster}/transactions/{transaction} TRANSACTION_ABORTED transaction

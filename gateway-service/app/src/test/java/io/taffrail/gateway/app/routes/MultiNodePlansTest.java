@@ -7,6 +7,8 @@ import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionalLog;
 import io.taffrail.kernel.metadata.CanaryTopic;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -110,6 +112,49 @@ class MultiNodePlansTest {
             assertThat(target.get()).isEqualTo("[2]");
             assertThat(send("POST", CLUSTER + "/brokers/2/decommission", "").body())
                     .contains("last live broker");
+        } finally {
+            gateway = shared;
+        }
+    }
+
+    @Test
+    void twoFailedBrokersOfOnePartitionCanBeDecommissioned() {
+        MemoryGateway shared = gateway;
+        try (MemoryGateway own = MemoryGateway.start(Map.of())) {
+            gateway = own;
+            own.cluster().apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.RESIZING));
+            List.of(2, 3, 4, 5).forEach(id -> register(id, id > 3));
+            own.cluster().addTopic("damaged", 1, List.of(1, 4, 5));
+
+            assertThat(send("POST", CLUSTER + "/brokers/4/decommission", "").statusCode())
+                    .isEqualTo(200);
+            assertThat(send("POST", CLUSTER + "/brokers/3/decommission", "").statusCode())
+                    .isEqualTo(409);
+            assertThat(send("POST", CLUSTER + "/brokers/5/decommission", "").statusCode())
+                    .isEqualTo(200);
+
+            assertThat(partition("damaged").targetReplicas()).containsExactlyInAnyOrder(1, 2, 3);
+        } finally {
+            gateway = shared;
+        }
+    }
+
+    @Test
+    void aCancellationRaisesTheMinimumOfInternalTopicsThatHaveGrown() {
+        MemoryGateway shared = gateway;
+        try (MemoryGateway own = MemoryGateway.start(Map.of())) {
+            gateway = own;
+            own.cluster().apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.RESIZING));
+            List.of(2, 3).forEach(id -> register(id, false));
+            String internal = CoordinatedTopics.TRANSACTION_STATE;
+            own.cluster().addTopic(internal, 1, List.of(1, 2, 3));
+            own.cluster().addTopic("large", 1);
+            send("POST", CLUSTER + "/rebalance", "{\"replication_factor\":3}");
+
+            assertThat(send("DELETE", CLUSTER + "/rebalance", "").statusCode()).isEqualTo(204);
+
+            assertThat(own.cluster().image().configs(ConfigResource.topic(internal)))
+                    .containsEntry("min.insync.replicas", "2");
         } finally {
             gateway = shared;
         }
