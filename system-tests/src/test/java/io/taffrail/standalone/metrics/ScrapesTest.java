@@ -18,10 +18,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -72,6 +76,7 @@ class ScrapesTest {
         String alone = "127.0.0.1:" + Node.shared().httpPort();
         services.admin().close();
         use(services.bootstrapServers(), 2);
+        useQueue(services.bootstrapServers());
         use(Node.shared().bootstrapServers(), 1);
         Program.shell("curl -s -d x http://" + gateway() + "/topics/measured/records");
         // Some of the JVM's numbers begin with its first collection.
@@ -118,6 +123,28 @@ class ScrapesTest {
             consumer.subscribe(List.of("measured"));
             await().atMost(PATIENCE).until(() -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
             consumer.commitSync();
+        }
+    }
+
+    /** A share group receives some of those records. */
+    private static void useQueue(String brokers) throws Exception {
+        var earliest =
+                new AlterConfigOp(
+                        new ConfigEntry("share.auto.offset.reset", "earliest"),
+                        AlterConfigOp.OpType.SET);
+        try (var admin = Admin.create(Map.of("bootstrap.servers", brokers))) {
+            admin.incrementalAlterConfigs(
+                            Map.of(
+                                    new ConfigResource(ConfigResource.Type.GROUP, "working"),
+                                    List.of(earliest)))
+                    .all()
+                    .get();
+        }
+        Map<String, Object> settings = Map.of("bootstrap.servers", brokers, "group.id", "working");
+        var toText = new StringDeserializer();
+        try (var worker = new KafkaShareConsumer<>(settings, toText, toText)) {
+            worker.subscribe(List.of("measured"));
+            await().atMost(PATIENCE).until(() -> !worker.poll(Duration.ofMillis(100)).isEmpty());
         }
     }
 
