@@ -34,6 +34,9 @@ final class LeadershipTransfer {
     /** Longer than a vote takes; after that an election is the quicker way. */
     private static final long HAND_OVER_MS = 1_000;
 
+    /** No election follows a failed removal, and the successor may have only just started. */
+    private static final long REMOVAL_HAND_OVER_MS = 5_000;
+
     /** A successor answers once the first entry of its term is committed. */
     private static final RetryPolicy UNTIL_IT_LEADS =
             RetryPolicies.retryUpToMaximumCountWithFixedSleep(
@@ -55,8 +58,12 @@ final class LeadershipTransfer {
      * @return the new leader; empty when the transfer failed, and then the others elect one
      */
     Optional<QuorumConfig.Peer> handOver() {
+        return handOverWithin(HAND_OVER_MS);
+    }
+
+    private Optional<QuorumConfig.Peer> handOverWithin(long timeoutMs) {
         try {
-            return handOver(_ -> true);
+            return handOver(_ -> true, timeoutMs);
         } catch (IOException e) {
             LOG.info(
                     "controller {} could not transfer leadership ({}): the others will elect a leader",
@@ -73,13 +80,19 @@ final class LeadershipTransfer {
      * @throws IOException when it did not work out, or when that is unknown
      */
     Optional<QuorumConfig.Peer> handOver(Predicate<QuorumStatus.Voter> among) throws IOException {
+        return handOver(among, HAND_OVER_MS);
+    }
+
+    private Optional<QuorumConfig.Peer> handOver(
+            Predicate<QuorumStatus.Voter> among, long timeoutMs) throws IOException {
         Optional<QuorumStatus.Voter> furthest =
                 voters().stream()
                         .filter(voter -> voter.id() != config.nodeId())
                         .filter(among)
                         .max(Comparator.comparingLong(QuorumStatus.Voter::lastIndex));
         if (furthest.isPresent()) {
-            RaftClientReply reply = server.transferLeadership(request(furthest.get().id()));
+            RaftClientReply reply =
+                    server.transferLeadership(request(furthest.get().id(), timeoutMs));
             if (!reply.isSuccess()) {
                 throw reply.getException();
             }
@@ -89,14 +102,14 @@ final class LeadershipTransfer {
 
     /** Has a successor remove this controller, and waits for that. */
     CommandReply removeItself() {
-        Optional<QuorumConfig.Peer> successor = handOver();
+        Optional<QuorumConfig.Peer> successor = handOverWithin(REMOVAL_HAND_OVER_MS);
         if (successor.isEmpty()) {
             return Refused.because(
                     Rejection.REQUEST_TIMED_OUT,
                     "controller %d is the leader and was not removed, because no other voter took over within %d"
                             + " ms: check that the others are running, and retry",
                     config.nodeId(),
-                    HAND_OVER_MS);
+                    REMOVAL_HAND_OVER_MS);
         }
         try {
             List<QuorumConfig.Peer> present =
@@ -123,14 +136,14 @@ final class LeadershipTransfer {
         return RatisStatus.of(config, server.getDivision(RatisNames.GROUP)).voters();
     }
 
-    private TransferLeadershipRequest request(int successor) {
+    private TransferLeadershipRequest request(int successor, long timeoutMs) {
         return new TransferLeadershipRequest(
                 clientId,
                 server.getId(),
                 RatisNames.GROUP,
                 callIds.incrementAndGet(),
                 RatisNames.peerId(successor),
-                HAND_OVER_MS);
+                timeoutMs);
     }
 
     static QuorumConfig.Peer peer(QuorumStatus.Voter voter) {

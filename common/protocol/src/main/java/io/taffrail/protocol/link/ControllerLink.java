@@ -182,7 +182,7 @@ public final class ControllerLink implements AutoCloseable {
     /** Sends a request to the controller that was active last. */
     public <T extends ApiMessage> CompletableFuture<T> send(
             ApiMessage request, long timeoutMs, Class<T> responseType) {
-        return client.send(rota.current(), Lanes.CONTROL, request, timeoutMs, responseType);
+        return client.send(rota.current(), Lanes.of(request), request, timeoutMs, responseType);
     }
 
     /** As {@link #send}, of what may take the controller long to answer. */
@@ -195,7 +195,7 @@ public final class ControllerLink implements AutoCloseable {
     public <T extends ApiMessage> CompletableFuture<T> sendFor(
             Requester requester, ApiMessage request, int version, long timeoutMs, Class<T> type) {
         return client.sendFor(
-                requester, rota.current(), Lanes.CONTROL, request, version, timeoutMs, type);
+                requester, rota.current(), Lanes.of(request), request, version, timeoutMs, type);
     }
 
     /**

@@ -1,5 +1,8 @@
 package io.taffrail.protocol.link;
 
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+
 /** The connections of a node to its controller. Each answers its requests in their order. */
 final class Lanes {
 
@@ -12,4 +15,12 @@ final class Lanes {
     static final int LOOK_UP = 2;
 
     private Lanes() {}
+
+    /** A change of the voters waits for an election, or for a new controller to catch up. */
+    static int of(ApiMessage request) {
+        short key = request.apiKey();
+        return key == ApiKeys.ADD_RAFT_VOTER.id || key == ApiKeys.REMOVE_RAFT_VOTER.id
+                ? LOOK_UP
+                : CONTROL;
+    }
 }
