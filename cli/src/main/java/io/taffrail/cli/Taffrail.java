@@ -12,6 +12,7 @@ import io.taffrail.cli.connector.ConnectorCommand;
 import io.taffrail.cli.doctor.DoctorCommand;
 import io.taffrail.cli.gateway.BrokerCommand;
 import io.taffrail.cli.gateway.ControllerCommand;
+import io.taffrail.cli.gateway.QueueCommand;
 import io.taffrail.cli.gateway.StrayCommand;
 import io.taffrail.cli.gateway.TransactionCommand;
 import io.taffrail.cli.registry.SchemaCommand;
@@ -54,6 +55,7 @@ import picocli.CommandLine.Option;
             ControllerCommand.class,
             StrayCommand.class,
             TransactionCommand.class,
+            QueueCommand.class,
             SchemaCommand.class,
             ConnectorCommand.class,
             DoctorCommand.class,

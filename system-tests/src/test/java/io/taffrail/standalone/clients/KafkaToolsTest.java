@@ -144,7 +144,9 @@ class KafkaToolsTest {
         ok(described);
         assertThat(described.output())
                 .containsPattern(
-                        "taffrail.rules\\s+SupportedMinVersion: 1\\s+SupportedMaxVersion: (\\d+)\\s+FinalizedVersionLevel: \\1");
+                        "taffrail.rules\\s+SupportedMinVersion: 1\\s+SupportedMaxVersion: (\\d+)\\s+FinalizedVersionLevel: \\1")
+                .containsPattern(
+                        "share.version\\s+SupportedMinVersion: 0\\s+SupportedMaxVersion: 1\\s+FinalizedVersionLevel: 1");
 
         Program raised =
                 Program.kafkaTool(

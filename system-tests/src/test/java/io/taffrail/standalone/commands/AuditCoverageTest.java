@@ -17,10 +17,13 @@ class AuditCoverageTest {
             Pattern.compile(
                     "\\w+ /v3/clusters/[^/]+/(acls.*|users/.*|user-groups/.*|account/password|api-keys.*|quotas:alter|broker.*|leader-elections|rebalance|topics|topics/[^/]+|topics/.*/(configs.*|reassignment)|topic-definitions.*)");
 
-    /** They write or read records, or change nothing. */
+    /**
+     * They write or read records, or change nothing. The controller records the settings of a
+     * queue.
+     */
     private static final Pattern DATA_ROUTES =
             Pattern.compile(
-                    "\\w+ /(topics|consumers|compatibility)/.*|POST /(tokens|transactions|subjects/[^/]+)|\\w+ /ui/v1/(sql|session|topics/.*/follow)|POST /v3/.*/records(:batch)?");
+                    "(?!DELETE .*/queues/)\\w+ /(topics|consumers|compatibility)/.*|POST /(tokens|transactions|subjects/[^/]+)|\\w+ /ui/v1/(sql|session|topics/.*/follow)|POST /v3/.*/records(:batch)?");
 
     @Test
     void everyAdministrativeRouteIsAudited() {

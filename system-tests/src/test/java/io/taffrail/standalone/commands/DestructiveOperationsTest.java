@@ -58,7 +58,7 @@ class DestructiveOperationsTest {
 
     private static final Pattern HARMLESS_COMMANDS =
             Pattern.compile(
-                    ".* (list|describe|get|check|infer|plugins|export)|topic create|api-key create|user-group add|schema register|controller add|cluster (invite|info|health|events|status|up|start|resume)|produce|consume|sql|doctor|secure|bench|completion|version|help");
+                    ".* (list|describe|get|check|infer|plugins|export)|topic create|queue redrive|api-key create|user-group add|schema register|controller add|cluster (invite|info|health|events|status|up|start|resume)|produce|consume|sql|doctor|secure|bench|completion|version|help");
 
     /** They need several nodes. The gateway's MultiNodePlansTest runs them. */
     private static final Set<String> MULTI_NODE_ROUTES =
@@ -76,7 +76,8 @@ class DestructiveOperationsTest {
                     "POST /ui/v1/canary/drill");
 
     /** Tombstones are ordinary records; the others do not pass through the cluster. */
-    private static final String UNAUDITED = "DELETE /topics/.*|(cluster|connector) .*";
+    private static final String UNAUDITED =
+            "DELETE /topics/[^/]+/(records|table).*|(cluster|connector) .*";
 
     @TempDir private static Path directory;
     private static SecuredCalls node;
@@ -387,6 +388,12 @@ class DestructiveOperationsTest {
                                                             "--execute"))
                                             .exitCode())
                             .isZero();
+            case "queue" -> node.call("PUT", fill("/topics/$N/queues/$N"), "");
+            case "paused" ->
+                    node.call(
+                            "PUT",
+                            fill("/topics/$N/queues/$N"),
+                            "{'configs':{'share.paused':true}}");
             case "subject" ->
                     node.call("POST", fill("/subjects/$N/versions"), "{'schema':'\\'int\\''}");
             case "level" -> node.call("PUT", fill("/config/$N"), "{'compatibility':'NONE'}");

@@ -27,6 +27,7 @@ public enum Manual {
             "guides/tables.md",
             "guides/websocket.md",
             "guides/consumer-groups.md",
+            "guides/queues-http.md",
             "guides/rest-proxy.md",
             "guides/cloudevents.md",
             "guides/browsers.md",

@@ -18,6 +18,7 @@ import io.taffrail.protocol.wire.QueueResult;
 import io.taffrail.standalone.Node;
 import io.taffrail.standalone.Standalone;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,11 @@ class WorkQueueTest {
     }
 
     private static List<Job> receive(WorkQueue queue, int max, long lockMs, long waitMs) {
-        return value(queue.receive(max, 1 << 20, lockMs, waitMs)).jobs();
+        List<Job> jobs = value(queue.receive(max, 1 << 20, lockMs)).jobs();
+        return !jobs.isEmpty() || waitMs == 0
+                ? jobs
+                : await().atMost(Duration.ofMillis(waitMs))
+                        .until(() -> receive(queue, max, lockMs, 0), found -> !found.isEmpty());
     }
 
     private static QueueResult settle(WorkQueue queue, Job job, Action action, long millis) {
@@ -93,9 +98,12 @@ class WorkQueueTest {
 
             fixture.set("share.paused=true");
             assertThat(receive(queue, 5, BY_SETTING, 0)).isEmpty();
-            var waiting = queue.receive(5, 1 << 20, BY_SETTING, 20_000);
+            var waiting = queue.awaitRecords(20_000);
             fixture.set("share.paused=false");
-            assertThat(value(waiting).jobs()).extracting(Job::deliveryCount).containsExactly(2);
+            assertThat(waiting).succeedsWithin(Duration.ofSeconds(15));
+            assertThat(receive(queue, 5, BY_SETTING, 10_000))
+                    .extracting(Job::deliveryCount)
+                    .containsExactly(2);
 
             fixture.admin
                     .deleteRecords(
@@ -143,7 +151,7 @@ class WorkQueueTest {
                     .get();
             await().until(() -> counts(queue).deadLettered() == 1);
             List<String> letters = new ArrayList<>();
-            value(of("dlq.redriven", "inspect").receive(5, 1 << 20, BY_SETTING, 0))
+            value(of("dlq.redriven", "inspect").receive(5, 1 << 20, BY_SETTING))
                     .forEach((_, record) ->
                             letters.add(
                                     StandardCharsets.UTF_8.decode(record.value())

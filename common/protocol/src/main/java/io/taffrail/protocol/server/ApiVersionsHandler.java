@@ -30,6 +30,8 @@ public final class ApiVersionsHandler implements ApiHandler {
 
         private static final String TRANSACTION_VERSION = "transaction.version";
 
+        private static final String SHARE_VERSION = "share.version";
+
         /** Each transaction has an epoch of its own (KIP-890). */
         private static final short WITH_AN_EPOCH_EACH = 2;
 
@@ -38,7 +40,7 @@ public final class ApiVersionsHandler implements ApiHandler {
 
         /**
          * The levels of the rules: what this build supports, and where the cluster is. Kafka's
-         * transaction.version follows from them.
+         * transaction.version and share.version follow from them.
          */
         public static Features of(MetadataImage image) {
             RulesLevels supported = RulesLevels.SUPPORTED;
@@ -51,7 +53,12 @@ public final class ApiVersionsHandler implements ApiHandler {
                                     TRANSACTION_VERSION,
                                     (short) 0,
                                     WITH_AN_EPOCH_EACH,
-                                    level >= RulesLevels.TRANSACTIONS ? WITH_AN_EPOCH_EACH : 0)));
+                                    level >= RulesLevels.TRANSACTIONS ? WITH_AN_EPOCH_EACH : 0),
+                            new Level(
+                                    SHARE_VERSION,
+                                    (short) 0,
+                                    (short) 1,
+                                    (short) (level >= RulesLevels.QUEUES ? 1 : 0))));
         }
     }
 

@@ -137,7 +137,7 @@ public class GatewayConfiguration {
 
     @Bean
     WorkQueue.Directory workQueues(LinkedCluster cluster) {
-        return cluster::queue;
+        return cluster.queues();
     }
 
     @Bean

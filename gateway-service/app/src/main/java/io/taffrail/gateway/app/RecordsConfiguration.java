@@ -8,6 +8,7 @@ import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.consume.OpenStreams;
 import io.taffrail.gateway.consume.PullConsumers;
 import io.taffrail.gateway.lag.LagWatch;
+import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterForUsers;
 import io.taffrail.gateway.link.ClusterHistory;
@@ -16,11 +17,13 @@ import io.taffrail.gateway.link.ConditionalWriter;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.PartitionWriter;
+import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.ConditionalProducer;
 import io.taffrail.gateway.produce.TopicDirectory;
+import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.rest.HttpStreams;
 import io.taffrail.gateway.rest.KeyedSender;
 import io.taffrail.gateway.rest.TopicsServlet;
@@ -38,6 +41,7 @@ import io.taffrail.gateway.ws.OpenSockets;
 import io.taffrail.gateway.ws.SocketServices;
 import io.taffrail.gateway.ws.SocketServlet;
 import io.taffrail.gateway.ws.SocketUpgrades;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.service.WebServerTls;
 import java.util.Objects;
@@ -208,6 +212,30 @@ class RecordsConfiguration {
     }
 
     @Bean
+    QueueServices queueServices(
+            ObjectProvider<WorkQueue.Directory> queues,
+            ClusterMetadata metadata,
+            ClusterForUsers cluster,
+            DoorSchemas schemas,
+            RequestMemory memory,
+            OpenStreams streams,
+            GatewayTime time) {
+        WorkQueue.Directory directory = queues.getIfAvailable();
+        return new QueueServices(
+                directory == null
+                        ? Answer.refused(
+                                Rejection.UNSUPPORTED_VERSION,
+                                "this gateway's cluster does not support queues")
+                        : Answer.of(directory),
+                metadata,
+                cluster,
+                schemas.known(),
+                memory,
+                streams,
+                time.clock());
+    }
+
+    @Bean
     Spool spool(GatewayConfig config) {
         return new Spool(config.spoolSpace());
     }
@@ -226,6 +254,7 @@ class RecordsConfiguration {
             TransactionPool transactions,
             Subscriptions subscriptions,
             GroupServices groups,
+            QueueServices queues,
             LagWatch lags,
             SignIn signIn,
             OpenSockets sockets,
@@ -243,6 +272,7 @@ class RecordsConfiguration {
                         transactions,
                         subscriptions,
                         groups,
+                        queues,
                         lags,
                         signIn.tokens(),
                         time.clock(),
@@ -265,6 +295,7 @@ class RecordsConfiguration {
             Tables tables,
             ClusterHistory history,
             GroupServices groups,
+            QueueServices queues,
             SocketUpgrades upgrades,
             HttpStreams streams,
             BodyReader bodies,
@@ -281,6 +312,7 @@ class RecordsConfiguration {
                         tables,
                         history,
                         groups,
+                        queues,
                         upgrades,
                         streams,
                         time.clock(),

@@ -14,11 +14,22 @@ import org.jspecify.annotations.Nullable;
  */
 public interface WorkQueue {
 
-    /** Finds the queue of a topic and a group, which need not exist yet. */
-    @FunctionalInterface
+    /** How much of the dead-letter topic one redrive reads, unless its first batch is larger. */
+    int REDRIVE_BYTES_MAX = 4 << 20;
+
+    /** Finds queues. */
     interface Directory {
+        /** The queue need not exist yet. */
         WorkQueue of(String topic, String group, Access user);
+
+        /** The queues that the user may describe; an error if any coordinator does not respond. */
+        CompletableFuture<Answer<List<Listed>>> list(Access user);
     }
+
+    /**
+     * @param hasMembers whether the group has Kafka members, in any topic
+     */
+    record Listed(String topic, String group, boolean hasMembers) {}
 
     /**
      * Creates the queue unless it exists. It starts at the earliest record, unless the group sets
@@ -27,15 +38,19 @@ public interface WorkQueue {
     CompletableFuture<Answer<Done>> create();
 
     /**
-     * Locks up to {@code recordsMax} records, and creates the queue if necessary. If the caller
-     * cancels the future first, the records are released without spending an attempt.
+     * Locks up to {@code recordsMax} of the records that are available now, and creates the queue
+     * if necessary.
      *
      * @param bytesMax can be exceeded by the first batch
      * @param lockMs or {@link QueueCommand#BY_SETTING}
-     * @param waitMs how long to wait while there are no records
      */
-    CompletableFuture<Answer<Received>> receive(
-            int recordsMax, int bytesMax, long lockMs, long waitMs);
+    CompletableFuture<Answer<Received>> receive(int recordsMax, int bytesMax, long lockMs);
+
+    /**
+     * Completes when it is the caller's turn to {@link #receive} again, or after the time. Cancel
+     * it to leave the line.
+     */
+    CompletableFuture<?> awaitRecords(long waitMs);
 
     /**
      * Returns one result for each receipt, when it is replicated. Accepting or rejecting a finished

@@ -171,6 +171,8 @@ public record Problem(
                     STALE_MEMBER_EPOCH,
                     UNSUPPORTED_VERSION ->
                     new Problem(409, 409, "conflict", "Invalid state", detail, false);
+            case INVALID_RECORD_STATE ->
+                    new Problem(409, 40904, "lock-not-held", "Lock not held", detail, false);
             case REQUEST_TIMED_OUT ->
                     new Problem(504, RETRIABLE, "timed-out", "Timed out", detail, true);
             case BROKER_NOT_AVAILABLE ->

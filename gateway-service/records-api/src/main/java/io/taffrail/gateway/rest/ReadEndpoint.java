@@ -270,7 +270,7 @@ final class ReadEndpoint {
     }
 
     /** Seconds with {@code wait=} or {@code Prefer: wait=}; {@code ms} may be added. */
-    private static int waitMs(HttpCall call) {
+    static int waitMs(HttpCall call) {
         String text = call.query("wait");
         if (text == null) {
             text = call.preference("wait");

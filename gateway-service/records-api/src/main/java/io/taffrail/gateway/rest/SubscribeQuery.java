@@ -73,6 +73,7 @@ public final class SubscribeQuery {
 
     /** The group that the subscriber joins, or null. */
     public static @Nullable GroupOptions group(HttpCall call) {
+        refuse(call, "for a share group, use /topics/{t}/queues/{group}/ws", "group_type");
         try {
             return GroupOptions.parse(
                     call.query("group", ""), call.query("ack", ""), partitions(call));

@@ -12,6 +12,8 @@ import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.ConditionalProducer;
 import io.taffrail.gateway.produce.TopicDirectory;
+import io.taffrail.gateway.queue.QueueServices;
+import io.taffrail.gateway.queue.QueueWorker;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.search.KeyPartitions;
 import io.taffrail.gateway.search.Searches;
@@ -41,6 +43,7 @@ public final class TopicsServlet extends HttpServlet {
     private final transient ProduceEndpoint produce;
     private final transient ReadEndpoint read;
     private final transient TableEndpoint tables;
+    private final transient QueueEndpoint queues;
     private final transient TableWrites tableWrites;
     private final transient ProxyProduce proxyProduce;
     private final transient ProxyTopics proxyTopics;
@@ -51,10 +54,12 @@ public final class TopicsServlet extends HttpServlet {
     /**
      * Upgrades a request to a WebSocket. An interface, since the sockets are in another package.
      */
-    @FunctionalInterface
     public interface SocketDoor {
         void upgrade(HttpCall call, String topics, boolean isProduce)
-                throws IOException, jakarta.servlet.ServletException;
+                throws IOException, ServletException;
+
+        void upgradeWorker(HttpCall call, String topic, String group, QueueWorker.Options options)
+                throws IOException, ServletException;
     }
 
     public TopicsServlet(
@@ -65,6 +70,7 @@ public final class TopicsServlet extends HttpServlet {
             Tables tables,
             ClusterHistory history,
             GroupServices groups,
+            QueueServices queues,
             SocketDoor sockets,
             HttpStreams streams,
             Clock clock,
@@ -115,6 +121,7 @@ public final class TopicsServlet extends HttpServlet {
                         schemas);
         this.proxyProduce = new ProxyProduce(topics, bodies, batches, clock, schemas);
         this.proxyTopics = new ProxyTopics(topics, reader);
+        this.queues = new QueueEndpoint(queues, bodies, streams, sockets);
         this.sockets = sockets;
         this.clock = clock;
     }
@@ -127,6 +134,10 @@ public final class TopicsServlet extends HttpServlet {
 
     private void route(HttpCall call) throws IOException, InterruptedException, ServletException {
         List<String> path = call.segments();
+        if (path.size() >= 3 && path.size() <= 5 && path.get(2).equals("queues")) {
+            queues.route(call, path.get(1), path.subList(3, path.size()));
+            return;
+        }
         switch (path.size()) {
             case 1 -> {
                 ServletAnswers.allow(call, "GET");

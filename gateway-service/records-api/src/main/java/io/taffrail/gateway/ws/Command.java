@@ -4,6 +4,8 @@ import io.taffrail.gateway.consume.GroupOptions;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.queue.QueueWorker;
+import io.taffrail.gateway.queue.Settlement;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.SubscribeOptions;
 import io.taffrail.gateway.transaction.AtomicWrite;
@@ -30,6 +32,14 @@ sealed interface Command {
 
     /** The last record of each partition that was processed. */
     record Ack(String id, Map<TopicPartition, Long> lastOffsets) implements Command {}
+
+    /** Subscribes to a queue. */
+    record Work(
+            String id, String topic, String group, QueueWorker.Options options, long creditRecords)
+            implements Command {}
+
+    /** Acknowledges, releases, rejects or renews records of a queue. */
+    record Settle(String id, Settlement asked) implements Command {}
 
     record Grant(String id, long records, long bytes) implements Command {}
 

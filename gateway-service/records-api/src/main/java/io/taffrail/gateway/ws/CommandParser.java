@@ -5,6 +5,7 @@ import io.taffrail.gateway.access.ReadRight;
 import io.taffrail.gateway.consume.GroupOptions;
 import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.json.JsonArray;
+import io.taffrail.gateway.json.JsonFields;
 import io.taffrail.gateway.json.JsonObject;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Isolation;
@@ -96,10 +97,14 @@ final class CommandParser {
      */
     static Command parse(byte[] bytes, int from, int to, CallerAccess caller, long nowMs)
             throws Malformed {
-        FrameMembers members = FrameMembers.of(new JsonObject(bytes, from, to));
+        JsonFields members = JsonFields.of(new JsonObject(bytes, from, to));
         String id = members.text("id", "");
         String type = members.text("type", "");
         try {
+            Command ofQueue = QueueCommands.parse(type, id, members);
+            if (ofQueue != null) {
+                return ofQueue;
+            }
             requireKnown(type, members);
             return switch (type) {
                 case "subscribe" -> subscribe(id, members, caller, nowMs);
@@ -131,14 +136,14 @@ final class CommandParser {
                                 "unknown type \""
                                         + type
                                         + "\": use subscribe, credit, ack, seek, pause, resume, unsubscribe, produce, transaction,"
-                                        + " lag, auth or ping");
+                                        + " lag, nack, reject, renew, auth or ping");
             };
         } catch (IllegalArgumentException e) {
             throw new Malformed(id, String.valueOf(e.getMessage()));
         }
     }
 
-    private static void requireKnown(String type, FrameMembers members) {
+    private static void requireKnown(String type, JsonFields members) {
         Set<String> known = KNOWN.get(type);
         if (known != null) {
             Set<String> all = new HashSet<>(known);
@@ -149,7 +154,7 @@ final class CommandParser {
     }
 
     private static Command subscribe(
-            String id, FrameMembers members, CallerAccess caller, long nowMs) {
+            String id, JsonFields members, CallerAccess caller, long nowMs) {
         List<String> topics = members.texts("topics", "an array such as [\"orders\"]");
         if (topics == null) {
             throw new IllegalArgumentException("subscribe requires \"topics\":[\"name\",..]");
@@ -191,8 +196,8 @@ final class CommandParser {
             long records = members.number("credit", Credit.UNLIMITED);
             return new Command.Subscribe(id, options, group, records, Credit.UNLIMITED);
         }
-        FrameMembers credits =
-                FrameMembers.of(credit.object()).only("credit", Set.of("records", "bytes"));
+        JsonFields credits =
+                JsonFields.of(credit.object()).only("credit", Set.of("records", "bytes"));
         return new Command.Subscribe(
                 id,
                 options,
@@ -202,7 +207,7 @@ final class CommandParser {
     }
 
     private static StartPosition from(
-            FrameMembers members, @Nullable GroupOptions group, long nowMs) {
+            JsonFields members, @Nullable GroupOptions group, long nowMs) {
         if (group == null) {
             return position(members, "latest", nowMs);
         }
@@ -212,14 +217,14 @@ final class CommandParser {
     }
 
     /** {@code "format":{"key":"auto","value":"auto"}} for records, or {@code "cloudevents"}. */
-    private static Encoding encoding(FrameMembers members) {
+    static Encoding encoding(JsonFields members) {
         JsonObject format = members.get("format");
         if (format != null && format.isString()) {
             return members.option("format", false, Shape::isCloudEvents, "records or cloudevents")
                     ? Encoding.events(Framing.ELEMENT, Shape.ofEvents(Framing.ELEMENT))
                     : Encoding.auto(Framing.ELEMENT);
         }
-        FrameMembers formats =
+        JsonFields formats =
                 members.object("format", "{\"key\":\"auto\",\"value\":\"auto\"}")
                         .only("format", Set.of("key", "value"));
         String allowed = DataFormat.NAMES;
@@ -229,7 +234,7 @@ final class CommandParser {
                 Framing.ELEMENT);
     }
 
-    private static Command produce(String id, FrameMembers members, byte[] bytes, long nowMs) {
+    private static Command produce(String id, JsonFields members, byte[] bytes, long nowMs) {
         String topic = members.text("topic", "");
         JsonObject array = members.get("records");
         if (topic.isEmpty() || array == null || !array.isArray()) {
@@ -251,7 +256,7 @@ final class CommandParser {
     }
 
     /** {@code "offsets":[{"topic":"t","partition":0,"offset":42}]}. */
-    private static Map<TopicPartition, Long> acknowledged(FrameMembers members, byte[] bytes) {
+    private static Map<TopicPartition, Long> acknowledged(JsonFields members, byte[] bytes) {
         JsonObject array = members.get("offsets");
         if (array == null || !array.isArray()) {
             throw new IllegalArgumentException(
@@ -266,7 +271,7 @@ final class CommandParser {
                                 + each.text()
                                 + " is not an object with topic, partition and offset");
             }
-            FrameMembers place = FrameMembers.of(new JsonObject(bytes, each.start(), each.end()));
+            JsonFields place = JsonFields.of(new JsonObject(bytes, each.start(), each.end()));
             boolean isWhole = place.has("topic") && place.has("partition") && place.has("offset");
             long partition = place.number("partition", 0);
             if (!isWhole || partition > Integer.MAX_VALUE) {
@@ -281,7 +286,7 @@ final class CommandParser {
         return offsets;
     }
 
-    private static StartPosition position(FrameMembers members, String otherwise, long nowMs) {
+    private static StartPosition position(JsonFields members, String otherwise, long nowMs) {
         JsonObject resume = members.get("resume");
         if (resume != null) {
             return StartPosition.parse("resume:" + resume.text(), nowMs);
@@ -295,11 +300,11 @@ final class CommandParser {
     /** {@code {"offsets":{"topic":{"0":42}}}}. */
     private static StartPosition offsets(JsonObject from) {
         String example = "{\"topic\":{\"0\":42}}";
-        FrameMembers members = FrameMembers.of(from).only("from", Set.of("offsets"));
+        JsonFields members = JsonFields.of(from).only("from", Set.of("offsets"));
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        FrameMembers topics = members.object("offsets", example);
+        JsonFields topics = members.object("offsets", example);
         for (String topic : topics.byName().keySet()) {
-            FrameMembers partitions = topics.object(topic, "an object such as {\"0\":42}");
+            JsonFields partitions = topics.object(topic, "an object such as {\"0\":42}");
             for (String partition : partitions.byName().keySet()) {
                 offsets.put(
                         new TopicPartition(topic, partition(partition)),
@@ -314,7 +319,7 @@ final class CommandParser {
             return null;
         }
         if (filter.isArray()) {
-            return RecordFilter.parse(FrameMembers.texts(filter));
+            return RecordFilter.parse(JsonFields.texts(filter));
         }
         if (!filter.isObject()) {
             return RecordFilter.parse(List.of(filter.text()));
@@ -327,7 +332,7 @@ final class CommandParser {
         return RecordFilter.parse(conditions);
     }
 
-    private static List<Integer> partitions(FrameMembers members) {
+    private static List<Integer> partitions(JsonFields members) {
         List<String> texts = members.texts("partitions", "an array of numbers such as [0,1]");
         return texts == null ? List.of() : texts.stream().map(CommandParser::partition).toList();
     }

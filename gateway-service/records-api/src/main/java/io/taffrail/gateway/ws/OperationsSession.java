@@ -40,9 +40,10 @@ final class OperationsSession implements Session {
     private final CallerAccess caller;
     private final SocketCaller owner;
     private final boolean isBinary;
-    private final Command.@Nullable Subscribe first;
+    private final @Nullable Command first;
     private final ConcurrentHashMap<String, Running> running = new ConcurrentHashMap<>();
     private final LagStreams lags;
+    private final QueueStreams queues;
 
     private final SocketProducer producer;
     private final NoticeQueue notices;
@@ -58,7 +59,7 @@ final class OperationsSession implements Session {
             SocketServices services,
             CallerAccess caller,
             Subprotocol subprotocol,
-            Command.@Nullable Subscribe first) {
+            @Nullable Command first) {
         this.isBinary = subprotocol == Subprotocol.BIN_V1;
         this.socket = socket;
         this.notices = new NoticeQueue(socket);
@@ -67,6 +68,7 @@ final class OperationsSession implements Session {
         this.owner = new SocketCaller(caller, services);
         this.first = first;
         this.lags = new LagStreams(socket, services.lags(), caller);
+        this.queues = new QueueStreams(socket, notices, services.queues(), caller);
         this.producer = new SocketProducer(socket, services, caller);
     }
 
@@ -79,7 +81,7 @@ final class OperationsSession implements Session {
     @Override
     public void opened() {
         if (first != null) {
-            subscribe(first, isBinary);
+            obey(first);
         }
     }
 
@@ -104,8 +106,17 @@ final class OperationsSession implements Session {
     }
 
     private void obey(Command command) {
+        if (queues.handle(command)) {
+            return;
+        }
         switch (command) {
-            case Command.Subscribe subscribe -> subscribe(subscribe, true);
+            case Command.Subscribe subscribe -> subscribe(subscribe, command != first || isBinary);
+            case Command.Work work -> {
+                if (hasRoomFor(work.id())) {
+                    queues.start(work, command == first, isBinary);
+                }
+            }
+            case Command.Settle settle -> send(QueueStreams.unknown(settle.id()));
             case Command.Grant grant ->
                     tell(
                             grant.id(),
@@ -173,11 +184,11 @@ final class OperationsSession implements Session {
 
     /** Subscriptions and watches share their names and their bound. */
     private boolean hasRoomFor(String id) {
-        if (running.containsKey(id) || lags.has(id)) {
+        if (running.containsKey(id) || lags.has(id) || queues.has(id)) {
             socket.close(CloseCode.DUPLICATE_ID, "subscription id is in use: " + id);
             return false;
         }
-        int open = running.size() + lags.size();
+        int open = running.size() + lags.size() + queues.size();
         if (open >= services.limits().subscriptionsMax()) {
             send(
                     ServerFrames.error(
@@ -322,6 +333,7 @@ final class OperationsSession implements Session {
     @Override
     public void hasRoom() {
         running.values().forEach(subscription -> subscription.runner().goOn());
+        queues.wakeAll();
     }
 
     private void seek(Command.Seek command) {
@@ -361,6 +373,7 @@ final class OperationsSession implements Session {
     @Override
     public void closed() {
         lags.stopAll();
+        queues.stopAll();
         running.values().forEach(Running::stop);
         producer.stop();
     }

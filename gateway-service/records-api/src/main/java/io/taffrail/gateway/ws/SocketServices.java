@@ -6,6 +6,7 @@ import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.lag.LagWatch;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.TopicDirectory;
+import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.stream.Subscriptions;
 import io.taffrail.gateway.transaction.Admission;
 import io.taffrail.gateway.transaction.TransactionPool;
@@ -24,6 +25,7 @@ public record SocketServices(
         TransactionPool transactions,
         Subscriptions subscriptions,
         GroupServices groups,
+        QueueServices queues,
         LagWatch lags,
         TokenSignIn signIn,
         Clock clock,

@@ -8,6 +8,7 @@ import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.queue.QueueWorker;
 import io.taffrail.gateway.rest.SubscribeQuery;
 import io.taffrail.gateway.rest.TopicsServlet.SocketDoor;
 import io.taffrail.gateway.stream.Credit;
@@ -89,6 +90,19 @@ public final class SocketUpgrades implements SocketDoor {
         }
     }
 
+    @Override
+    public void upgradeWorker(
+            HttpCall call, String topic, String group, QueueWorker.Options options)
+            throws IOException, ServletException {
+        CallerAccess caller = call.caller();
+        var first = new Command.Work("", topic, group, options, Credit.UNLIMITED);
+        upgrade(
+                call,
+                socket ->
+                        new OperationsSession(
+                                socket, services, caller, Subprotocol.JSON_V1, first));
+    }
+
     /** {@code /ws}: the client subscribes by frames. */
     public void upgradeMultiplexed(HttpCall call) throws IOException, ServletException {
         Subprotocol subprotocol = Handshake.subprotocol(call, BOTH);
@@ -99,7 +113,7 @@ public final class SocketUpgrades implements SocketDoor {
                 socket -> new OperationsSession(socket, services, caller, subprotocol, null));
     }
 
-    /** Opens a socket for a session that is not about records. */
+    /** Opens a socket for a session that supports only JSON. */
     public void upgrade(HttpCall call, Function<Socket, Session> session)
             throws IOException, ServletException {
         open(call, Handshake.subprotocol(call, List.of(Subprotocol.JSON_V1)), session);

@@ -31,6 +31,7 @@ public final class AuditedRoutes extends HttpFilter {
     /** The last word is the path variable that names the resource. */
     private static final String ROUTES =
             """
+            DELETE /topics/{topic}/queues/{group} OFFSETS_DELETED group
             POST   /subjects/{subject}/versions SCHEMA_REGISTERED subject
             DELETE /subjects/{subject} SCHEMA_DELETED subject
             DELETE /subjects/{subject}/versions/{version} SCHEMA_DELETED subject
@@ -108,7 +109,7 @@ public final class AuditedRoutes extends HttpFilter {
     private static @Nullable Audit auditOf(HttpServletRequest request) {
         String uri = request.getRequestURI();
         if (request.getMethod().equals("GET")
-                || uri.startsWith("/topics/")
+                || (uri.startsWith("/topics/") && !request.getMethod().equals("DELETE"))
                 || uri.startsWith("/consumers/")) {
             return null;
         }

@@ -38,6 +38,8 @@ public final class DestructiveRoutes extends HttpFilter {
             """
             DELETE /topics/{topic}/records key key_format partition timestamp acks async keep_content_type
             DELETE /topics/{topic}/table/{key} key_format timestamp keep_content_type
+            PUT    /topics/{topic}/queues/{group}
+            DELETE /topics/{topic}/queues/{group}
             DELETE /subjects/{subject} permanent
             DELETE /subjects/{subject}/versions/{version} permanent
             PUT    /config

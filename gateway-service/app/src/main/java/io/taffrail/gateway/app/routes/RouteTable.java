@@ -35,6 +35,17 @@ public final class RouteTable {
             GET    /topics/{topic}/partitions/{partition}/offsets        DESCRIBE TOPIC topic
             GET    /topics/{topic}/partitions/{partition}/records        READ TOPIC topic
             GET    /topics/{topic}/partitions/{partition}/records/{offset} READ TOPIC topic
+            GET    /topics/{topic}/queues                               DESCRIBE TOPIC topic
+            GET    /topics/{topic}/queues/{group}                       DESCRIBE GROUP group
+            PUT    /topics/{topic}/queues/{group}                       READ GROUP group
+            DELETE /topics/{topic}/queues/{group}                       DELETE GROUP group
+            POST   /topics/{topic}/queues/{group}/receive               READ GROUP group
+            POST   /topics/{topic}/queues/{group}/ack                   READ GROUP group
+            POST   /topics/{topic}/queues/{group}/nack                  READ GROUP group
+            POST   /topics/{topic}/queues/{group}/reject                READ GROUP group
+            POST   /topics/{topic}/queues/{group}/renew                 READ GROUP group
+            POST   /topics/{topic}/queues/{group}/redrive               READ GROUP group
+            GET    /topics/{topic}/queues/{group}/ws                    READ GROUP group
             GET    /ws                                                   user
             GET    /ui/v1/live                                           user
             GET    /brokers                                              user

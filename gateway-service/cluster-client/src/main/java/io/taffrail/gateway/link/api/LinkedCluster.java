@@ -169,8 +169,8 @@ public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, Au
         return new WireQueueLeaders(requests);
     }
 
-    public WorkQueue queue(String topic, String group, Access user) {
-        return new WireWorkQueue(requests, queueFetches, topic, group, user);
+    public WorkQueue.Directory queues() {
+        return new WireQueueDirectory(requests, queueFetches);
     }
 
     public KeyedWrites keyedWrites() {

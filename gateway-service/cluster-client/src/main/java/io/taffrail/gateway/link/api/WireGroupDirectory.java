@@ -51,11 +51,16 @@ final class WireGroupDirectory implements GroupDirectory {
 
     @Override
     public CompletableFuture<Answer<List<Listed>>> list() {
+        return list(false);
+    }
+
+    /** Either the share groups or all others. */
+    CompletableFuture<Answer<List<Listed>>> list(boolean isShare) {
         CompletableFuture<Answer<List<Listed>>> all =
                 CompletableFuture.completedFuture(Answer.of(List.of()));
         for (NodeImage gateway : requests.image().gateways()) {
             if (Listeners.kafkaEndpoint(gateway) != null) {
-                all = all.thenCombine(list(gateway), WireGroupDirectory::both);
+                all = all.thenCombine(list(gateway, isShare), WireGroupDirectory::both);
             }
         }
         return all;
@@ -70,7 +75,7 @@ final class WireGroupDirectory implements GroupDirectory {
         return one instanceof Answer.Refused<List<Listed>> ? one : other;
     }
 
-    private CompletableFuture<Answer<List<Listed>>> list(NodeImage gateway) {
+    private CompletableFuture<Answer<List<Listed>>> list(NodeImage gateway, boolean isShare) {
         return coordinators.ask(
                 gateway,
                 new ListGroupsRequestData(),
@@ -82,7 +87,7 @@ final class WireGroupDirectory implements GroupDirectory {
                     }
                     return Answer.of(
                             response.groups().stream()
-                                    .filter(group -> !group.groupType().equals("share"))
+                                    .filter(group -> group.groupType().equals("share") == isShare)
                                     .map(group ->
                                             new Listed(
                                                     group.groupId(),

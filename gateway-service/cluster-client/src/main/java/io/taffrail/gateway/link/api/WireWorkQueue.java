@@ -43,10 +43,6 @@ import org.jspecify.annotations.Nullable;
 /** A queue over the wire. It checks the user's permissions as the share group APIs do. */
 final class WireWorkQueue implements WorkQueue {
 
-    private static final long RETRY_MS = 100;
-    private static final long WAIT_STEP_MS = 5_000;
-    private static final int REDRIVE_BYTES_MAX = 4 << 20;
-
     private final NodeRequests requests;
     private final QueueLeaders leaders;
     private final QueueFetches fetches;
@@ -208,8 +204,7 @@ final class WireWorkQueue implements WorkQueue {
     }
 
     @Override
-    public CompletableFuture<Answer<Received>> receive(
-            int recordsMax, int bytesMax, long lockMs, long waitMs) {
+    public CompletableFuture<Answer<Received>> receive(int recordsMax, int bytesMax, long lockMs) {
         Rejected objection =
                 recordsMax < 1
                         ? new Rejected(
@@ -219,67 +214,17 @@ final class WireWorkQueue implements WorkQueue {
         if (objection != null) {
             return completedFuture(Answer.refused(objection));
         }
-        var result = new CompletableFuture<Answer<Received>>();
-        receive(
-                topic -> new QueueFetches.Wish(group, topic, recordsMax, bytesMax, lockMs),
-                WireQueueLeaders.stopwatchMs() + waitMs,
-                result);
-        return result;
+        return topic(Operation.READ, Operation.READ)
+                .thenRequest(topic ->
+                        acquire(new QueueFetches.Wish(group, topic, recordsMax, bytesMax, lockMs)));
     }
 
-    private void receive(
-            Function<TopicImage, QueueFetches.Wish> wish,
-            long deadlineMs,
-            CompletableFuture<Answer<Received>> result) {
-        if (result.isDone()) {
-            return;
-        }
-        topic(Operation.READ, Operation.READ)
-                .accept(
-                        topic ->
-                                acquire(wish.apply(topic))
-                                        .thenAccept(answer -> {
-                                            long leftMs =
-                                                    deadlineMs - WireQueueLeaders.stopwatchMs();
-                                            List<Received.Job> jobs =
-                                                    answer.fold(Received::jobs, _ -> List.of());
-                                            if (leftMs > 0
-                                                    && answer.fold(
-                                                            _ -> jobs.isEmpty(),
-                                                            WireQueueLeaders::isTransient)) {
-                                                var pause =
-                                                        answer instanceof Answer.Given<Received>
-                                                                ? fetches.awaitRecords(
-                                                                        group,
-                                                                        topic.id(),
-                                                                        Math.min(
-                                                                                leftMs,
-                                                                                WAIT_STEP_MS))
-                                                                : Scheduler.SYSTEM.completeAfter(
-                                                                        RETRY_MS,
-                                                                        new CompletableFuture<>(),
-                                                                        true);
-                                                var unused =
-                                                        pause.thenRunAsync(
-                                                                () ->
-                                                                        receive(
-                                                                                wish,
-                                                                                deadlineMs,
-                                                                                result),
-                                                                Scheduler.SYSTEM);
-                                            } else if (!result.complete(answer)
-                                                    && !jobs.isEmpty()) {
-                                                var unused =
-                                                        settle(
-                                                                jobs.stream()
-                                                                        .map(Received.Job::receipt)
-                                                                        .toList(),
-                                                                Action.RETURN,
-                                                                0,
-                                                                null);
-                                            }
-                                        }),
-                        why -> result.complete(Answer.refused(why)));
+    @Override
+    public CompletableFuture<?> awaitRecords(long waitMs) {
+        return topic(Operation.READ, Operation.READ)
+                .<CompletableFuture<?>>fold(
+                        topic -> fetches.awaitRecords(group, topic.id(), waitMs),
+                        CompletableFuture::completedFuture);
     }
 
     private CompletableFuture<Answer<Received>> acquire(QueueFetches.Wish wish) {
@@ -374,8 +319,7 @@ final class WireWorkQueue implements WorkQueue {
                                     name,
                                     redriveGroup(),
                                     Access.toEverything(user.caller()));
-                    return letters.receive(
-                                    lettersMax, REDRIVE_BYTES_MAX, QueueCommand.BY_SETTING, 0)
+                    return letters.receive(lettersMax, REDRIVE_BYTES_MAX, QueueCommand.BY_SETTING)
                             .thenComposeAsync(
                                     answer ->
                                             answer.thenRequest(received ->

@@ -1,0 +1,31 @@
+package io.taffrail.gateway.queue;
+
+import io.taffrail.gateway.consume.OpenStreams;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.ClusterForUsers;
+import io.taffrail.gateway.link.ClusterMetadata;
+import io.taffrail.gateway.link.WorkQueue;
+import io.taffrail.gateway.memory.RequestMemory;
+import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.kernel.runtime.Clock;
+
+/**
+ * The services that the queue APIs use.
+ *
+ * @param directory an error if this gateway cannot serve queues
+ * @param streams ends waiting workers when the gateway shuts down
+ */
+public record QueueServices(
+        Answer<WorkQueue.Directory> directory,
+        ClusterMetadata metadata,
+        ClusterForUsers cluster,
+        KnownSchemas schemas,
+        RequestMemory memory,
+        OpenStreams streams,
+        Clock clock) {
+
+    /** A monotonic time. */
+    public long stopwatchMs() {
+        return clock.nanoTime() / 1_000_000;
+    }
+}

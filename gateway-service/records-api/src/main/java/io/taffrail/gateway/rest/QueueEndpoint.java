@@ -1,0 +1,289 @@
+package io.taffrail.gateway.rest;
+
+import static io.taffrail.gateway.rest.ReadEndpoint.orProblem;
+
+import io.taffrail.gateway.body.Body;
+import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.PlanRequest;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.json.JsonFault;
+import io.taffrail.gateway.json.JsonFields;
+import io.taffrail.gateway.json.JsonObject;
+import io.taffrail.gateway.json.JsonScanner;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.WorkQueue;
+import io.taffrail.gateway.memory.HeldBytes;
+import io.taffrail.gateway.memory.ReservedMemory;
+import io.taffrail.gateway.queue.QueueServices;
+import io.taffrail.gateway.queue.QueueWorker;
+import io.taffrail.gateway.queue.Settlement;
+import io.taffrail.gateway.rest.TopicsServlet.SocketDoor;
+import io.taffrail.gateway.stream.Framing;
+import io.taffrail.kernel.access.QuotaKey;
+import io.taffrail.plan.PlanException;
+import io.taffrail.plan.Times;
+import io.taffrail.protocol.wire.QueueCommand;
+import io.taffrail.protocol.wire.QueueCommand.Action;
+import io.taffrail.protocol.wire.QueueResult;
+import io.taffrail.protocol.wire.SessionlessFetch;
+import jakarta.servlet.ServletException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Routes {@code /topics/{t}/queues}, and handles the requests of workers. */
+final class QueueEndpoint {
+
+    private static final int BODY_BYTES_MAX = 256 * 1024;
+    private static final int REDRIVE_DEFAULT = 100;
+
+    /** Even without {@code wait}, an election or a queue that is loading is waited out. */
+    private static final long RETRY_FOR_MS = 4_000;
+
+    private final QueueServices services;
+    private final BodyReader bodies;
+    private final HttpStreams streams;
+    private final SocketDoor sockets;
+    private final QueueAdministration administration;
+
+    QueueEndpoint(
+            QueueServices services, BodyReader bodies, HttpStreams streams, SocketDoor sockets) {
+        this.services = services;
+        this.bodies = bodies;
+        this.streams = streams;
+        this.sockets = sockets;
+        this.administration = new QueueAdministration(services);
+    }
+
+    /**
+     * @param rest the at most two segments after {@code queues}
+     */
+    void route(HttpCall call, String topic, List<String> rest)
+            throws IOException, InterruptedException, ServletException {
+        if (rest.isEmpty()) {
+            ServletAnswers.allow(call, "GET");
+            allowParameters(call);
+            administration.list(call, topic);
+            return;
+        }
+        String group = rest.getFirst();
+        if (rest.size() == 2) {
+            work(call, topic, group, rest.getLast());
+            return;
+        }
+        switch (call.method()) {
+            case "PUT" ->
+                    administration.put(
+                            call, topic, group, body(call, QueueAdministration::changes));
+            case "DELETE" -> administration.delete(call, topic, group);
+            default -> {
+                ServletAnswers.allow(call, "GET", "PUT", "DELETE");
+                allowParameters(call);
+                administration.describe(call, topic, group);
+            }
+        }
+    }
+
+    private void work(HttpCall call, String topic, String group, String operation)
+            throws IOException, InterruptedException, ServletException {
+        Settlement.Kind kind = Settlement.Kind.of(operation);
+        if (kind == null && !Set.of("receive", "redrive", "ws").contains(operation)) {
+            throw new ProblemException(
+                    Problem.notFound(
+                            "a queue has no operation %s: use receive, ack, nack, reject, renew, redrive or ws"
+                                    .formatted(operation)));
+        }
+        ServletAnswers.allow(call, operation.equals("ws") ? "GET" : "POST");
+        var worker = new QueueWorker(services, call.caller(), topic, group);
+        WorkQueue queue = orProblem(worker.queue());
+        if (kind != null) {
+            allowParameters(call);
+            settle(call, worker, body(call, fields -> Settlement.parse(kind, fields, Set.of())));
+        } else if (operation.equals("receive")) {
+            receive(call, worker);
+        } else if (operation.equals("redrive")) {
+            redrive(call, queue);
+        } else {
+            allowParameters(call, "limit", "lock", "key_format", "value_format", "decoded");
+            sockets.upgradeWorker(call, topic, group, options(call));
+        }
+    }
+
+    private static QueueWorker.Options options(HttpCall call) {
+        String lock = call.query("lock");
+        long lockMs;
+        try {
+            lockMs = lock == null ? QueueCommand.BY_SETTING : Times.durationMs(lock);
+        } catch (PlanException e) {
+            throw new ProblemException(Problem.badRequest("Invalid lock: " + e.getMessage()));
+        }
+        Pages.orProblem(new SessionlessFetch(lockMs).objection());
+        return new QueueWorker.Options(
+                call.number("limit", QueueWorker.LIMIT_DEFAULT, 1, QueueWorker.LIMIT_MAX),
+                lockMs,
+                SubscribeQuery.encoding(call, Framing.ELEMENT));
+    }
+
+    private void receive(HttpCall call, QueueWorker worker)
+            throws IOException, InterruptedException {
+        allowParameters(call, "limit", "wait", "lock", "key_format", "value_format", "decoded");
+        QueueWorker.Options options = options(call);
+        int waitMs = ReadEndpoint.waitMs(call);
+        List<String> finished =
+                body(
+                        call,
+                        fields ->
+                                Settlement.receipts(fields.only("receive", Set.of("ack")), "ack"));
+        var head = new JsonBytes(64).ascii("{");
+        if (!finished.isEmpty()) {
+            var ack = new Settlement(Settlement.Kind.ACK, finished, QueueCommand.BY_SETTING, null);
+            ack.appendResults(head, orProblem(worker.settle(ack).join())).ascii(",");
+        }
+        head.ascii("\"records\":[");
+        Pages.orProblem(call.caller().overQuota(QuotaKey.CONSUMER_BYTE_RATE));
+        // A request that waits keeps the web server's buffers, like a stream over HTTP/2.
+        try (HttpStreams.Room _ = waitMs > 0 ? streams.enter(false) : () -> {}) {
+            CompletableFuture<Void> ended = services.streams().opened(worker::stop);
+            try {
+                poll(call, worker, options, waitMs, head);
+            } finally {
+                ended.complete(null);
+            }
+        }
+    }
+
+    private void poll(
+            HttpCall call,
+            QueueWorker worker,
+            QueueWorker.Options options,
+            int waitMs,
+            JsonBytes head)
+            throws IOException, InterruptedException {
+        long startMs = services.stopwatchMs();
+        while (true) {
+            Answer<List<String>> result;
+            long leftMs;
+            try (HeldBytes held = services.memory().hold()) {
+                Pages.orProblem(held.reserve(QueueWorker.JSON_BYTES));
+                result =
+                        worker.receive(
+                                options.limit(),
+                                options,
+                                (records, _, _) -> {
+                                    held.append(records.array(), 0, records.size());
+                                    return true;
+                                });
+                long allowedMs =
+                        result instanceof Answer.Given<?> ? waitMs : Math.max(waitMs, RETRY_FOR_MS);
+                leftMs = startMs + allowedMs - services.stopwatchMs();
+                if (leftMs <= 0 || worker.isStopped() || !QueueWorker.isWorthRepeating(result)) {
+                    List<String> receipts = orProblem(result);
+                    held.trim();
+                    try {
+                        send(call, head, held);
+                    } catch (IOException e) {
+                        worker.giveBack(receipts, Action.RELEASE, 0);
+                        throw e;
+                    }
+                    return;
+                }
+            }
+            worker.awaitRetry(result, leftMs);
+        }
+    }
+
+    private static void send(HttpCall call, JsonBytes head, HeldBytes records) throws IOException {
+        byte[] tail = {']', '}', '\n'};
+        call.response().setStatus(200);
+        call.response().setContentType("application/json");
+        call.response().setContentLengthLong(head.size() + records.size() + tail.length);
+        OutputStream out = call.response().getOutputStream();
+        out.write(head.array(), 0, head.size());
+        records.writeTo(out);
+        out.write(tail);
+        out.flush();
+    }
+
+    private static void settle(HttpCall call, QueueWorker worker, Settlement asked)
+            throws IOException {
+        List<QueueResult> results = orProblem(worker.settle(asked).join());
+        Pages.orProblem(asked.commonError(results));
+        JsonBytes out = asked.appendResults(new JsonBytes(256).ascii("{"), results).ascii("}\n");
+        boolean isComplete = results.stream().allMatch(each -> each.error() == null);
+        call.json(isComplete ? 200 : 207, out.toByteArray());
+    }
+
+    private void redrive(HttpCall call, WorkQueue queue) throws IOException, InterruptedException {
+        allowParameters(call);
+        long limit =
+                body(
+                        call,
+                        fields ->
+                                fields.only("redrive", Set.of("limit"))
+                                        .number("limit", REDRIVE_DEFAULT));
+        if (limit < 1 || limit > QueueWorker.LIMIT_MAX) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "\"limit\" is %d: use 1 to %d"
+                                    .formatted(limit, QueueWorker.LIMIT_MAX)));
+        }
+        WorkQueue.Redriven redriven;
+        try (ReservedMemory _ =
+                orProblem(services.memory().reading().take(WorkQueue.REDRIVE_BYTES_MAX))) {
+            redriven = orProblem(queue.redrive((int) limit).join());
+        }
+        call.json(200, JsonMapper.shared().writeValueAsBytes(redriven));
+    }
+
+    /** Reads a JSON object of any media type. An empty body has no fields. */
+    private <T> T body(HttpCall call, Function<JsonFields, T> read)
+            throws IOException, InterruptedException {
+        try (Body body = bodies.readText(call.request())) {
+            byte[] text = body.bytes();
+            if (text.length > BODY_BYTES_MAX) {
+                throw new ProblemException(
+                        Problem.tooLarge(
+                                "the body has %d bytes, but the limit is %d: split the request"
+                                        .formatted(text.length, BODY_BYTES_MAX)));
+            }
+            if (JsonScanner.skipSpace(text, 0, text.length) == text.length) {
+                return read.apply(new JsonFields(Map.of()));
+            }
+            if (!JsonObject.isObject(text, 0, text.length)) {
+                JsonFault fault = JsonFault.of(text, 0, text.length);
+                throw new IllegalArgumentException(
+                        fault == null
+                                ? "the body is not a JSON object"
+                                : "the body is not valid JSON at " + fault);
+            }
+            return read.apply(JsonFields.of(new JsonObject(text, 0, text.length)));
+        } catch (IllegalArgumentException e) {
+            throw new ProblemException(Problem.badRequest(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static void allowParameters(HttpCall call, String... known) {
+        Set<String> seen = new HashSet<>();
+        for (String name : PlanRequest.parameterNames(call.request())) {
+            if (!List.of(known).contains(name) || !seen.add(name)) {
+                throw new ProblemException(
+                        Problem.badRequest(
+                                "The query parameter %s is unknown or repeated. This route accepts %s."
+                                        .formatted(
+                                                name,
+                                                known.length == 0
+                                                        ? "none"
+                                                        : String.join(", ", known))));
+            }
+        }
+    }
+}
