@@ -136,6 +136,7 @@ final class LocalCluster {
                 () -> process.state() == State.STOPPED,
                 () ->
                         process.node().name()
+                                + (process.state() == State.STOPPED ? " has exited and" : "")
                                 + " is not ready. The last lines of "
                                 + process.log()
                                 + ":\n"

@@ -16,6 +16,8 @@ import java.util.Optional;
  */
 record ProcessStatus(char state, long residentKb, String commandLine) {
 
+    private static final int COMMAND_LINE_BYTES_MAX = 1 << 20;
+
     /** Empty if there is no such process. */
     static Optional<ProcessStatus> of(long pid) {
         return Files.exists(Path.of("/proc/self/status")) ? fromProc(pid) : fromPs(pid);
@@ -24,7 +26,7 @@ record ProcessStatus(char state, long residentKb, String commandLine) {
     static Optional<ProcessStatus> fromProc(long pid) {
         Path directory = Path.of("/proc", Long.toString(pid));
         try {
-            String line = new String(Files.readAllBytes(directory.resolve("cmdline")), UTF_8);
+            String line = readCommandLine(directory);
             char state = '?';
             long residentKb = 0;
             for (String field : Files.readAllLines(directory.resolve("status"))) {
@@ -39,6 +41,14 @@ record ProcessStatus(char state, long residentKb, String commandLine) {
                     new ProcessStatus(state, residentKb, line.replace('\0', ' ').strip()));
         } catch (IOException e) {
             return Optional.empty();
+        }
+    }
+
+    /** One read: several could return parts of different programs while the process starts one. */
+    private static String readCommandLine(Path directory) throws IOException {
+        try (var in = Files.newInputStream(directory.resolve("cmdline"))) {
+            byte[] bytes = new byte[COMMAND_LINE_BYTES_MAX];
+            return new String(bytes, 0, Math.max(0, in.read(bytes)), UTF_8);
         }
     }
 

@@ -29,4 +29,17 @@ class ProcessStatusTest {
         }
         assertThat(SOURCES).allMatch(source -> source.apply(process.pid()).isEmpty());
     }
+
+    @Test
+    void aCommandLineIsWholeOrEmptyWhileTheProcessStartsOtherPrograms() throws Exception {
+        String script = "[ $1 = 0 ] || exec sh -c \"$0\" \"$0\" $(($1 - 1)) node.properties";
+        Process process =
+                new ProcessBuilder("sh", "-c", script, script, "1500", "node.properties").start();
+        while (process.isAlive()) {
+            String line =
+                    ProcessStatus.of(process.pid()).map(ProcessStatus::commandLine).orElse("");
+            assertThat(line).matches("|sh -c .* node.properties");
+        }
+        assertThat(process.exitValue()).isZero();
+    }
 }
