@@ -53,6 +53,19 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
   const topicState = (name) => read(`/ui/v1/topics/${name}`, ({ id, partitionsById }) => [id, Object.values(partitionsById).map(({ replicas, leader, startOffset }) => [replicas, leader, startOffset])]);
   const produce = (name) => api("POST", `/topics/${name}/records`, "record");
   const ofTopic = { create: createTopic, path: (name) => `/topics/${name}/partitions`, state: topicState, remove: deleteTopic };
+  const queue = (name) => `/topics/${name}/queues/${name}`;
+  const ofQueue = {
+    // A queue whose only record is a dead letter.
+    create: async (name) => {
+      await createTopic(`dlq.${name}`, { configs: [{ name: "errors.deadletterqueue.group.enable", value: "true" }] });
+      await produce(name);
+      await api("PUT", queue(name), { configs: { "errors.deadletterqueue.topic.name": `dlq.${name}` } });
+      const { records } = await api("POST", `${queue(name)}/receive?wait=20s`);
+      await api("POST", `${queue(name)}/reject`, { receipts: [records[0].receipt] });
+      await until("the dead letter", async () => (await read(queue(name), (each) => each.dead_lettered)) === 1);
+    },
+    path: (name) => `/queues?topic=${name}&group=${name}`,
+  };
   const recreate = (name) => deleteTopic(name).then(() => createTopic(name));
   const setting = (owner, name, value) => api("POST", `${owner}configs:alter`, { data: [value === null ? { name, operation: "DELETE" } : { name, value }] });
   const edit = async (name, value) => {
@@ -181,6 +194,8 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       change: (name) => api("PUT", `/topics/${name}/table/k`, 3),
       remove: (name) => api("DELETE", `/topics/${name}/table/k`),
     },
+    "Pause queue": { ...ofQueue, open: () => press("Pause"), state: (name) => read(queue(name), ({ paused }) => paused), change: (name) => api("PUT", queue(name), { configs: { "share.paused": true } }) },
+    "Redrive queue": { ...ofQueue, open: () => press("Redrive"), state: (name) => read(queue(name), ({ ready }) => ready) },
     "Delete group": { ...ofGroup, open: () => press("Delete") },
     "Reset offsets": { ...ofGroup, open: () => press("Reset offsets") },
     "Abort transaction": { create: begin, path: () => "/transactions", open: (name) => press(`Abort ${name}`), state: (name) => read(`${CLUSTER}/transactions/${name}`, (each) => [each.state, each.producer_epoch]), change: (name) => end(name).then(() => begin(name)), remove: end },

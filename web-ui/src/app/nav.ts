@@ -32,6 +32,7 @@ export const SECTIONS: { name: string; entries: Entry[] }[] = [
       { to: "/schemas", name: "Schemas", key: "m", icon: "M9 4C7 4 6.500 5 6.500 6.500v3C6.500 11 6 12 4.500 12c1.500 0 2 1 2 2.500v3C6.500 19 7 20 9 20M15 4c2 0 2.500 1 2.500 2.500v3c0 1.500.500 2.500 2 2.500-1.500 0-2 1-2 2.500v3c0 1.500-.500 2.500-2.500 2.500M12 9v.010M12 14.500v.010" },
       { to: "/sql", name: "SQL", key: "q", icon: "M4 5h16v14H4zM7.500 9.500l3 2.500-3 2.500M12.500 15h4" },
       { to: "/groups", name: "Groups", key: "g", icon: "M8 11a3.2 3.2 0 1 0 0-6.4A3.2 3.2 0 0 0 8 11ZM2.5 19c.6-3.2 2.7-4.8 5.5-4.8s4.900 1.600 5.500 4.800M16 5.500a2.800 2.800 0 0 1 0 5.400M17 14.500c2.400.500 3.900 2 4.400 4.500" },
+      { to: "/queues", name: "Queues", key: "j", icon: "M4 7v10M8 7v10M12 7v10M15.500 12H21M18.500 9.500 21 12l-2.500 2.500" },
       { to: "/transactions", name: "Transactions", key: "x", icon: "M5 4h14v6H5zM5 14h14v6H5zM12 10v4M8 7h.010M8 17h.010" },
       { to: "/connectors", name: "Connectors", key: "c", needs: "DESCRIBE", isOfConnect: true, icon: "M9 3v5M15 3v5M6 8h12v3a6 6 0 0 1-12 0ZM12 17v4" },
       { to: "/playground", name: "Playground", key: "p", icon: "M6 4v16l13-8Z" },

@@ -156,6 +156,13 @@ const group = createRoute({
   component: lazyRouteComponent(() => import("../pages/groups/GroupPage"), "GroupPage"),
 });
 
+const queues = createRoute({
+  getParentRoute: () => root,
+  path: "/queues",
+  validateSearch: (search: Record<string, unknown>) => chosen(texts(search, "topic", "group")),
+  component: lazyRouteComponent(() => import("../pages/queues/Queues"), "Queues"),
+});
+
 const schemas = createRoute({
   getParentRoute: () => root,
   path: "/schemas",
@@ -282,6 +289,7 @@ export const router = createRouter({
     topic.addChildren([topicStart, topicPartitions, topicRecords, topicRecord, topicGroups, topicKeys, topicTable, topicSchemas, topicConfig]),
     groups,
     group,
+    queues,
     schemas,
     subject,
     transactions,

@@ -97,6 +97,29 @@ groups:
           summary: "{{ $labels.instance }}: a transaction has been open for {{ $value | humanizeDuration }}"
           description: "It blocks read_committed consumers and compaction. Coordinators abort transactions after transaction.timeout.ms. `taffrail transaction list --older-than 1h` lists those known to a coordinator; kafka-transactions find-hanging finds hanging ones. `taffrail transaction abort` aborts either kind."
 
+      - alert: TaffrailQueueBehind
+        expr: max by (cluster, namespace, group, topic) (taffrail_queue_oldest_seconds) > 900 and on (cluster, namespace, group, topic) sum by (cluster, namespace, group, topic) (taffrail_queue_records{state="ready"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Queue {{ $labels.group }} on {{ $labels.topic }} has ready records, and its oldest record is {{ $value | humanizeDuration }} old"
+          description: "Its workers are stopped or too slow, or the queue is paused. `taffrail queue describe` shows its state."
+
+      - alert: TaffrailQueueDeadLettersBlocked
+        expr: sum by (cluster, namespace, group, topic) (taffrail_queue_records{state="dead_lettering"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Queue {{ $labels.group }} on {{ $labels.topic }} cannot write {{ $value }} dead letters"
+          description: "The dead-letter topic is missing or rejects writes. `taffrail queue describe` shows the reason."
+
+      - alert: TaffrailQueueLosesRecords
+        expr: increase(taffrail_queue_finished_total{outcome="lost"}[15m]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }}: records were deleted before their queue had finished them"
+          description: "The Queues page shows which queue is affected. Add workers, or increase the topic's retention."
+
       - alert: TaffrailHeapAlmostFull
         expr: max by (instance) (jvm_memory_usage_after_gc{area="heap"}) > 0.9
         for: 10m

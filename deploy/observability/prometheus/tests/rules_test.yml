@@ -328,3 +328,32 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="TaffrailTransactionHangs", alertstate="firing", severity="warning", instance="broker-1:8080"}'
             value: 1
+
+  - name: a queue is reported when ready records are old, dead letters are blocked or records are lost, but not for delayed records
+    interval: 1m
+    input_series:
+      - series: 'taffrail_queue_oldest_seconds{instance="broker-1:8080", group="stopped", topic="jobs"}'
+        values: "0+60x60"
+      - series: 'taffrail_queue_records{instance="broker-1:8080", group="stopped", topic="jobs", state="ready"}'
+        values: "5x60"
+      - series: 'taffrail_queue_oldest_seconds{instance="broker-1:8080", group="retrying", topic="jobs"}'
+        values: "0+60x60"
+      - series: 'taffrail_queue_records{instance="broker-1:8080", group="retrying", topic="jobs", state="ready"}'
+        values: "0x60"
+      - series: 'taffrail_queue_records{instance="broker-1:8080", group="retrying", topic="jobs", state="dead_lettering"}'
+        values: "0x20 2x40"
+      - series: 'taffrail_queue_finished_total{instance="broker-1:8080", outcome="lost"}'
+        values: "0x35 7x25"
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing", alertname=~"TaffrailQueue.*"}
+        eval_time: 24m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing", alertname=~"TaffrailQueue.*"}
+        eval_time: 40m
+        exp_samples:
+          - labels: 'ALERTS{alertname="TaffrailQueueBehind", alertstate="firing", severity="warning", group="stopped", topic="jobs"}'
+            value: 1
+          - labels: 'ALERTS{alertname="TaffrailQueueDeadLettersBlocked", alertstate="firing", severity="warning", group="retrying", topic="jobs"}'
+            value: 1
+          - labels: 'ALERTS{alertname="TaffrailQueueLosesRecords", alertstate="firing", severity="critical", instance="broker-1:8080", outcome="lost"}'
+            value: 1

@@ -1,0 +1,53 @@
+// Work queues, through the public API (docs/guides/queues-http.md).
+import type { Change } from "./admin";
+import { getJson } from "./http";
+
+/** A count is null while a partition does not report it. */
+export interface QueueCounts {
+  ready: number | null;
+  in_flight: number | null;
+  delayed: number | null;
+  blocked: number | null;
+  dead_lettering: number | null;
+  dead_lettered: number | null;
+  discarded: number | null;
+  lost_offsets: number | null;
+  oldest_age_ms: number | null;
+}
+
+export interface Queue extends QueueCounts {
+  topic: string;
+  group: string;
+  paused: boolean;
+}
+
+export interface QueuePartition extends QueueCounts {
+  partition: number;
+  problem: string | null;
+}
+
+export interface QueueDetails extends Queue {
+  partitions: QueuePartition[];
+  /** Absent without permission to read the group's settings. */
+  configs?: Record<string, string>;
+}
+
+export interface Redriven {
+  examined: number;
+  redriven: number;
+  deleted: number;
+  postponed: number;
+}
+
+export const QUEUES_KEY = ["queues"];
+export const REDRIVE_MAX = 1_000;
+
+const pathOf = ({ topic, group }: Queue): string => `/topics/${encodeURIComponent(topic)}/queues/${encodeURIComponent(group)}`;
+
+export const readQueues = async (signal: AbortSignal): Promise<Queue[]> => (await getJson<{ queues: Queue[] }>("/topics/*/queues", signal)).queues;
+
+export const readQueue = (queue: Queue, signal: AbortSignal): Promise<QueueDetails> => getJson(pathOf(queue), signal);
+
+export const setPaused = (queue: Queue, isPaused: boolean): Change => ({ method: "PUT", path: pathOf(queue), body: { configs: { "share.paused": isPaused } }, isPlanned: true });
+
+export const redrive = (queue: Queue): Change => ({ method: "POST", path: `${pathOf(queue)}/redrive`, body: { limit: REDRIVE_MAX } });

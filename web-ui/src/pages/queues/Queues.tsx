@@ -1,0 +1,57 @@
+import { useQuery } from "@tanstack/react-query";
+import { getRouteApi } from "@tanstack/react-router";
+import { type Queue, QUEUES_KEY, readQueues } from "../../api/queues";
+import { Empty, PageHead, Panel } from "../../design/Panel";
+import { failureOf, Pending } from "../../design/Pending";
+import { Status } from "../../design/Status";
+import { type Column, Table } from "../../design/Table";
+import { plural } from "../../format/numbers";
+import { COUNT_COLUMNS } from "./countColumns";
+import { QueuePanel, REFRESH_MS } from "./QueuePanel";
+import styles from "./Queues.module.css";
+import { stateOf } from "./queueState";
+
+const route = getRouteApi("/queues");
+
+const COLUMNS: Column<Queue>[] = [
+  { key: "group", title: "Group", width: "minmax(140px, 1fr)", cell: (row) => <b>{row.group}</b> },
+  { key: "topic", title: "Topic", width: "minmax(140px, 1fr)", cell: (row) => row.topic },
+  { key: "state", title: "State", width: "96px", cell: (row) => <Status signal={stateOf(row).signal}>{stateOf(row).words}</Status> },
+  ...COUNT_COLUMNS,
+];
+
+/** A topic name has no slash. */
+const keyOf = ({ topic, group }: Queue): string => `${topic}/${group}`;
+
+export function Queues() {
+  const search = route.useSearch();
+  const navigate = route.useNavigate();
+  const found = useQuery({ queryKey: QUEUES_KEY, queryFn: ({ signal }) => readQueues(signal), refetchInterval: REFRESH_MS });
+  if (found.data === undefined || failureOf(found) !== null) return <Pending of={found} rows={8} />;
+  const queues = found.data;
+  const chosen = queues.find(({ topic, group }) => topic === search.topic && group === search.group);
+  return (
+    <>
+      <PageHead title="Queues">{queues.length > 0 && plural(queues.length, "queue")}</PageHead>
+      <div className={styles.page}>
+        <Panel flush>
+          <Table
+            label="Queues"
+            columns={COLUMNS}
+            count={queues.length}
+            rowAt={(index) => queues[index]}
+            keyAt={(index) => (queues[index] === undefined ? index : keyOf(queues[index]))}
+            onRow={({ topic, group }) => void navigate({ search: { topic, group } })}
+            isMarked={(row) => row === chosen}
+            empty={
+              <Empty title="No queues yet">
+                A queue is created by its first worker: a Kafka share consumer, or <code>POST /topics/TOPIC/queues/GROUP/receive</code>.
+              </Empty>
+            }
+          />
+        </Panel>
+        {chosen !== undefined && <QueuePanel key={keyOf(chosen)} queue={chosen} />}
+      </div>
+    </>
+  );
+}
