@@ -13,6 +13,11 @@
     <dependency><groupId>io.taffrail</groupId><artifactId>broker-service</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><scope>provided</scope></dependency>
+    <dependency>
+      <groupId>com.rabbitmq</groupId><artifactId>amqp-client</artifactId>
+      <!-- The load uses plain sockets. -->
+      <exclusions><exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId></dependency>
   </dependencies>
