@@ -80,7 +80,7 @@ public final class ServicesInProcess implements AutoCloseable {
     }
 
     /** Stops the service that was started last. */
-    void stopLast() {
+    public void stopLast() {
         running.pop().close();
     }
 

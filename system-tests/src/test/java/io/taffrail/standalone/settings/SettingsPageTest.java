@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.broker.app.BrokerProperties;
 import io.taffrail.controller.app.ControllerProperties;
+import io.taffrail.gateway.app.AlertProperties;
 import io.taffrail.gateway.app.GatewayProperties;
 import io.taffrail.service.SecurityProperties;
 import io.taffrail.standalone.UpUsage;
@@ -43,6 +44,7 @@ class SettingsPageTest {
                 "controller", ServiceTables.of(ControllerProperties.class, "controller-service"));
         tables.put("broker", ServiceTables.of(BrokerProperties.class, "broker-service"));
         tables.put("gateway", ServiceTables.of(GatewayProperties.class, "gateway-service/app"));
+        tables.put("alerts", ServiceTables.of(AlertProperties.class, "gateway-service/app"));
         tables.put("not needed", KafkaTables.notNeeded());
         tables.put("missing", KafkaTables.missing());
         return tables;

@@ -50,7 +50,7 @@ import org.springframework.core.env.Environment;
 /** A gateway as beans; a process that embeds a gateway imports this class. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(GatewayProperties.class)
-@Import({GatewayWebConfiguration.class, SecurityConfiguration.class})
+@Import({GatewayWebConfiguration.class, SecurityConfiguration.class, AlertsLifecycle.class})
 public class GatewayConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayConfiguration.class);

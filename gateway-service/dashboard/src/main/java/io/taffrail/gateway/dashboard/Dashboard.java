@@ -1,6 +1,8 @@
 package io.taffrail.gateway.dashboard;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.alerts.LagThresholds;
+import io.taffrail.gateway.alerts.Observation;
 import io.taffrail.gateway.dashboard.CachedQuorum.QuorumAnswer;
 import io.taffrail.gateway.dashboard.EventViews.Event;
 import io.taffrail.gateway.dashboard.EventViews.EventPage;
@@ -241,13 +243,7 @@ public final class Dashboard {
                                         .filter(visible::isVisible)
                                         .map(EventSentences::event)
                                         .toList());
-        CompletableFuture<@Nullable GroupSnapshot> searched =
-                newestGroups()
-                        .thenCompose(snapshot ->
-                                hanging.refresh(() -> partitionsInUse(snapshot))
-                                        .thenApply(_ -> snapshot));
-        return quorum.newest()
-                .thenCombine(searched, (seen, snapshot) -> views(seen, snapshot))
+        return newestViews()
                 .thenCombine(
                         events,
                         (views, newest) ->
@@ -258,6 +254,20 @@ public final class Dashboard {
                                                 problemTimes,
                                                 listensOn,
                                                 access)));
+    }
+
+    /** The problems of the whole cluster, regardless of permissions. Blocks. */
+    public Observation problems(LagThresholds thresholds) {
+        return new ClusterAlerts(newestViews().join(), thresholds).observe();
+    }
+
+    private CompletableFuture<ClusterViewBuilder> newestViews() {
+        CompletableFuture<@Nullable GroupSnapshot> searched =
+                newestGroups()
+                        .thenCompose(snapshot ->
+                                hanging.refresh(() -> partitionsInUse(snapshot))
+                                        .thenApply(_ -> snapshot));
+        return quorum.newest().thenCombine(searched, (seen, snapshot) -> views(seen, snapshot));
     }
 
     /**

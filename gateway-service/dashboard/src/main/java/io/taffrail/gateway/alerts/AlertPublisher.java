@@ -1,0 +1,170 @@
+package io.taffrail.gateway.alerts;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.ClusterAdmin;
+import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
+import io.taffrail.gateway.link.ClusterMetadata;
+import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.link.PartitionWriter;
+import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.link.ReadCursor;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.records.BatchWriter;
+import io.taffrail.protocol.records.Compression;
+import io.taffrail.protocol.records.CorruptBatchException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes alerts to their topic, if this is the live gateway with the lowest id. The topic is its
+ * only state, so a successor resolves the alerts of its predecessor. Used by one thread.
+ */
+public final class AlertPublisher {
+
+    private static final int TIMEOUT_MS = 5_000;
+    private static final int BYTES_MAX = 1 << 20;
+
+    /** With more, problems are not checked until the topic accepts writes again. */
+    private static final int UNSENT_MAX = 1_000;
+
+    /** A week of history, then the last event of each alert. One replica can report the others. */
+    private static final Map<String, String> SETTINGS =
+            Map.of(
+                    "cleanup.policy", "compact",
+                    "min.compaction.lag.ms", "604800000",
+                    "min.insync.replicas", "1");
+
+    /** The clients of the cluster. */
+    public record Cluster(
+            ClusterMetadata metadata,
+            ClusterAdmin admin,
+            PartitionWriter writer,
+            PartitionReader reader) {}
+
+    private final int nodeId;
+    private final TopicPartition partition;
+    private final long delayMs;
+    private final Cluster cluster;
+    private final Supplier<Observation> problems;
+    private final Clock clock;
+    private final Deque<AlertEvent> unsent = new ArrayDeque<>();
+
+    private @Nullable AlertStates states;
+    private String topicId = "";
+
+    public AlertPublisher(
+            int nodeId,
+            String topic,
+            long delayMs,
+            Cluster cluster,
+            Supplier<Observation> problems,
+            Clock clock) {
+        this.nodeId = nodeId;
+        this.partition = new TopicPartition(topic, 0);
+        this.delayMs = delayMs;
+        this.cluster = cluster;
+        this.problems = problems;
+        this.clock = clock;
+    }
+
+    /**
+     * Checks the cluster once. Blocks.
+     *
+     * @return why alerts cannot be published now, or null
+     */
+    public @Nullable Rejected check() {
+        MetadataImage image = cluster.metadata().image();
+        TopicImage topic = image.topic(partition.topic());
+        boolean isPublisher =
+                !image.gateways().isEmpty() && image.gateways().getFirst().id() == nodeId;
+        if (!isPublisher || topic == null || !topic.id().toString().equals(topicId)) {
+            states = null;
+            unsent.clear();
+        }
+        if (!isPublisher) {
+            return null;
+        }
+        if (topic == null) {
+            var wanted = new NewTopic(partition.topic(), 1, (short) -1, Map.of(), SETTINGS);
+            return errorOf(cluster.admin().createTopic(wanted, false));
+        }
+        AlertStates known = states;
+        if (known == null) {
+            known = new AlertStates(delayMs);
+            Rejected error = replayInto(known);
+            if (error != null) {
+                return error;
+            }
+            states = known;
+            topicId = topic.id().toString();
+        }
+        if (unsent.size() < UNSENT_MAX) {
+            unsent.addAll(known.observe(problems.get(), clock.nowMs()));
+        }
+        return send();
+    }
+
+    private @Nullable Rejected replayInto(AlertStates target) {
+        return switch (cluster.reader().offset(partition, PartitionReader.EARLIEST).join()) {
+            case Answer.Given<Long>(var start) -> replayFrom(start, target);
+            case Answer.Refused<Long>(var error) -> error;
+        };
+    }
+
+    private @Nullable Rejected replayFrom(long start, AlertStates target) {
+        var cursor = new ReadCursor(cluster.reader(), partition, start);
+        Read read = cursor.next(BYTES_MAX);
+        for (; read instanceof Read.Records records; read = cursor.next(BYTES_MAX)) {
+            try {
+                records.forEach(record -> {
+                    ByteBuffer value = record.value();
+                    AlertEvent event =
+                            value == null || value.remaining() > BYTES_MAX
+                                    ? null
+                                    : AlertEvent.parse(UTF_8.decode(value).toString());
+                    if (event != null) {
+                        target.replay(event);
+                    }
+                    return true;
+                });
+            } catch (CorruptBatchException e) {
+                return Read.corrupt(e);
+            }
+        }
+        return read instanceof Read.Failure failure ? failure.why() : null;
+    }
+
+    private @Nullable Rejected send() {
+        for (AlertEvent event = unsent.peek(); event != null; event = unsent.peek()) {
+            var batch = new BatchWriter(Compression.NONE, BYTES_MAX);
+            batch.append(
+                    clock.nowMs(), event.alert().id().getBytes(UTF_8), event.toJson(), List.of());
+            Rejected error =
+                    errorOf(
+                            cluster.writer()
+                                    .produce(partition, batch.build(), Acks.ALL, TIMEOUT_MS));
+            if (error != null) {
+                return error;
+            }
+            unsent.remove();
+        }
+        return null;
+    }
+
+    private static <T> @Nullable Rejected errorOf(CompletableFuture<Answer<T>> response) {
+        return response.join() instanceof Answer.Refused<T>(var error) ? error : null;
+    }
+}

@@ -1,0 +1,44 @@
+package io.taffrail.gateway.alerts;
+
+import io.taffrail.plan.PlanException;
+import io.taffrail.plan.Times;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** How old the oldest unprocessed record of each group may be. */
+public record LagThresholds(Map<String, Long> msByGroup) {
+
+    private static final String OTHER_GROUPS = "*";
+
+    /**
+     * @param entries such as {@code billing=5m}
+     * @throws IllegalArgumentException for an invalid or repeated entry
+     */
+    public static LagThresholds parse(List<String> entries) {
+        Map<String, Long> thresholds = new HashMap<>();
+        for (String entry : entries) {
+            String invalid = "taffrail.alerts.lag has the entry '" + entry + "': ";
+            int equals = entry.lastIndexOf('=');
+            if (equals <= 0) {
+                throw new IllegalArgumentException(
+                        invalid + "use GROUP=DURATION, such as billing=5m");
+            }
+            try {
+                long ms = Times.durationMs(entry.substring(equals + 1).strip());
+                if (thresholds.put(entry.substring(0, equals).strip(), ms) != null) {
+                    throw new IllegalArgumentException(invalid + "list each group only once");
+                }
+            } catch (PlanException e) {
+                throw new IllegalArgumentException(invalid + e.getMessage(), e);
+            }
+        }
+        return new LagThresholds(Map.copyOf(thresholds));
+    }
+
+    /** Null if the group has no threshold. */
+    public @Nullable Long ms(String group) {
+        return msByGroup.getOrDefault(group, msByGroup.get(OTHER_GROUPS));
+    }
+}

@@ -1,0 +1,19 @@
+package io.taffrail.gateway.alerts;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The problems at one time.
+ *
+ * @param isMeasured false for a problem that could not be checked, whose absence means nothing
+ */
+public record Observation(List<Alert> present, Predicate<Alert> isMeasured) {
+
+    public Observation and(Observation other) {
+        return new Observation(
+                Stream.concat(present.stream(), other.present.stream()).toList(),
+                isMeasured.and(other.isMeasured));
+    }
+}

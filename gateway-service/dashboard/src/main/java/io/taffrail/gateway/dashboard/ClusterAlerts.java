@@ -1,0 +1,95 @@
+package io.taffrail.gateway.dashboard;
+
+import io.taffrail.gateway.alerts.Alert;
+import io.taffrail.gateway.alerts.LagThresholds;
+import io.taffrail.gateway.alerts.Observation;
+import io.taffrail.gateway.dashboard.ClusterViews.Problem;
+import io.taffrail.gateway.dashboard.Finding.Harm;
+import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** The problems of the overview page as alerts, and groups that exceed their lag threshold. */
+record ClusterAlerts(ClusterViewBuilder views, LagThresholds thresholds) {
+
+    private static final String GROUP_LAG = "group_lag";
+
+    Observation observe() {
+        List<Alert> present = new ArrayList<>();
+        for (Finding finding : views.diagnosis(views.quorum()).findings()) {
+            String name = finding.problem().name();
+            boolean hasThreshold =
+                    finding.harm() == Harm.GROUP_BEHIND
+                            && name != null
+                            && thresholds.ms(name) != null;
+            if (finding.needsAttention() && !hasThreshold) {
+                present.add(alert(finding));
+            }
+        }
+        GroupSnapshot groups = views.groups();
+        if (groups != null) {
+            groups.groups().values().forEach(group -> addLag(group, present));
+        }
+        return new Observation(present, this::isMeasured);
+    }
+
+    private static Alert alert(Finding finding) {
+        Problem problem = finding.problem();
+        return new Alert(
+                finding.key(),
+                finding.harm().name().toLowerCase(Locale.ROOT),
+                problem.level().equals("bad") ? Alert.CRITICAL : Alert.WARNING,
+                problem.name(),
+                problem.what(),
+                problem.effect(),
+                problem.advice());
+    }
+
+    private void addLag(GroupEntry group, List<Alert> present) {
+        Long thresholdMs = thresholds.ms(group.name());
+        Double seconds = group.seconds();
+        if (thresholdMs != null && seconds != null && seconds * 1_000 > thresholdMs) {
+            present.add(
+                    new Alert(
+                            "lag/" + group.name(),
+                            GROUP_LAG,
+                            Alert.WARNING,
+                            group.name(),
+                            "Group %s is more than %s behind"
+                                    .formatted(group.name(), Durations.ofMs(thresholdMs)),
+                            "Unconsumed records: %d. The oldest is %s old."
+                                    .formatted(
+                                            group.records(),
+                                            Durations.ofSeconds(seconds.longValue())),
+                            "Start or add consumers, or make them faster."));
+        }
+    }
+
+    private boolean isMeasured(Alert alert) {
+        String subject = alert.subject();
+        return switch (alert.id().split("/", 2)[0]) {
+            case "controller" -> views.quorum().hasLeader();
+            case "silent", "refused", "disk", "strays", "compactor", "compaction" ->
+                    isSampled(subject);
+            case "group", "lag" -> isGroupMeasured(subject);
+            default -> true;
+        };
+    }
+
+    private boolean isSampled(@Nullable String broker) {
+        return views.tally().image().nodes().stream()
+                .filter(node -> Integer.toString(node.id()).equals(broker))
+                .allMatch(node -> views.brokers().of(node.id()) != null);
+    }
+
+    private boolean isGroupMeasured(@Nullable String name) {
+        GroupSnapshot groups = views.groups();
+        if (groups == null) {
+            return false;
+        }
+        GroupEntry group = name == null ? null : groups.groups().get(name);
+        return group == null || (group.isMeasured() && group.seconds() != null);
+    }
+}

@@ -1,0 +1,85 @@
+package io.taffrail.gateway.dashboard;
+
+import io.taffrail.gateway.alerts.Alert;
+import io.taffrail.gateway.alerts.LagThresholds;
+import io.taffrail.gateway.alerts.Observation;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.WorkQueue;
+import io.taffrail.kernel.access.Access;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.wire.QueueCounts;
+import io.taffrail.protocol.wire.QueueResult;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Finds the queues whose oldest unfinished record exceeds their group's lag threshold. */
+public record QueueAlerts(
+        WorkQueue.Directory queues, Access access, LagThresholds thresholds, Clock clock) {
+
+    private static final String TYPE = "queue_lag";
+
+    /** Blocks. */
+    public Observation observe() {
+        List<Alert> present = new ArrayList<>();
+        if (thresholds.msByGroup().isEmpty()) {
+            return new Observation(present, _ -> true);
+        }
+        if (!(queues.list(access).join()
+                instanceof Answer.Given<List<WorkQueue.Listed>>(var all))) {
+            return new Observation(present, alert -> !alert.type().equals(TYPE));
+        }
+        Set<String> unmeasured = new HashSet<>();
+        for (WorkQueue.Listed queue : all) {
+            Long thresholdMs = thresholds.ms(queue.group());
+            if (thresholdMs != null && !check(queue, thresholdMs, present)) {
+                unmeasured.add(id(queue));
+            }
+        }
+        return new Observation(present, alert -> !unmeasured.contains(alert.id()));
+    }
+
+    /** Returns whether all partitions were measured. */
+    private boolean check(WorkQueue.Listed queue, long thresholdMs, List<Alert> present) {
+        var response = queues.of(queue.topic(), queue.group(), access).counts().join();
+        if (!(response instanceof Answer.Given<List<QueueResult>>(var partitions))) {
+            return false;
+        }
+        boolean isComplete = true;
+        long ageMs = 0;
+        for (QueueResult partition : partitions) {
+            QueueCounts counts = partition.counts();
+            if (counts == null) {
+                isComplete &= partition.hasFailedWith(Rejection.GROUP_ID_NOT_FOUND);
+            } else if (counts.lag() > 0 && counts.oldestTimestampMs() < 0) {
+                isComplete = false;
+            } else if (counts.lag() > 0) {
+                ageMs = Math.max(ageMs, clock.nowMs() - counts.oldestTimestampMs());
+            }
+        }
+        if (ageMs > thresholdMs) {
+            present.add(
+                    new Alert(
+                            id(queue),
+                            TYPE,
+                            Alert.WARNING,
+                            queue.group(),
+                            "Queue %s on %s is more than %s behind"
+                                    .formatted(
+                                            queue.group(),
+                                            queue.topic(),
+                                            Durations.ofMs(thresholdMs)),
+                            "Its oldest unfinished record is "
+                                    + Durations.ofSeconds(ageMs / 1_000)
+                                    + " old.",
+                            "Start or add workers, or resume the queue if it is paused."));
+        }
+        return isComplete;
+    }
+
+    private static String id(WorkQueue.Listed queue) {
+        return "queue/" + queue.topic() + "/" + queue.group();
+    }
+}
