@@ -276,6 +276,10 @@ paths:
         in: query
         description: The same, for clients that cannot set headers.
         schema: {type: string}
+      - name: access_token
+        in: query
+        description: A browser token, for clients that cannot set headers.
+        schema: {type: string}
       responses:
         '200':
           description: A stream of events. The data of a record event is a TopicRecord.

@@ -17,6 +17,8 @@ import io.taffrail.gateway.link.Accounts;
 import io.taffrail.gateway.link.ClusterForUsers;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.rest.v3.UnknownPaths;
+import io.taffrail.gateway.tomcat.QueryTokenValve;
+import io.taffrail.gateway.ws.SocketUpgrades;
 import io.taffrail.kernel.config.NodeAccess;
 import io.taffrail.protocol.security.Passwords;
 import io.taffrail.service.GuardedHttp;
@@ -25,7 +27,10 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -88,10 +93,21 @@ class SignInConfiguration {
         return new TokensController(signIn, time.clock());
     }
 
+    @Bean
+    WebServerFactoryCustomizer<TomcatServletWebServerFactory> tokensInQueries() {
+        return factory -> factory.addEngineValves(new QueryTokenValve());
+    }
+
     /** After the filters that decide about pages from elsewhere and read a proxy's headers. */
     @Bean
-    FilterRegistrationBean<SignInFilter> everyRequest(SignIn signIn) {
-        var registration = new FilterRegistrationBean<>(signIn.filter(RouteTable::mayBeOpen));
+    FilterRegistrationBean<SignInFilter> everyRequest(
+            SignIn signIn, ObjectProvider<SocketUpgrades> upgrades) {
+        // Filters are created with the web server, before the services behind the sockets.
+        SignInFilter filter =
+                signIn.filter(
+                        RouteTable::mayBeOpen,
+                        (call, problem) -> upgrades.getObject().reject(call, problem));
+        var registration = new FilterRegistrationBean<>(filter);
         registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 2);
         return registration;
     }

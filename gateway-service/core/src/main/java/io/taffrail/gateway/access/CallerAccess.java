@@ -11,6 +11,7 @@ import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,13 +135,24 @@ public final class CallerAccess {
         if (rights.holds(by.credential())) {
             return null;
         }
-        return new Rejected(
-                Rejection.SASL_AUTHENTICATION_FAILED,
-                by.credential() == Credential.MISSING
-                        ? SIGN_IN
-                        : "the password, key or token of "
-                                + by.caller().principal()
-                                + " has expired or was revoked: authenticate again");
+        return new Rejected(Rejection.SASL_AUTHENTICATION_FAILED, whyEnded(by));
+    }
+
+    private String whyEnded(Shown by) {
+        if (by.credential() == Credential.MISSING) {
+            return SIGN_IN;
+        }
+        if (by.scope() != null && rights.hasExpired(by.credential())) {
+            return "the token expired at "
+                    + Instant.ofEpochMilli(by.credential().expiresMs())
+                    + ": request a new one";
+        }
+        // A page must not learn which user issued its token.
+        return by.scope() != null
+                ? "the credential that the token was issued with was revoked"
+                : "the password, key or token of "
+                        + by.caller().principal()
+                        + " has expired or was revoked: authenticate again";
     }
 
     /** Why the caller may not do that now, or null. */

@@ -132,6 +132,10 @@ public final class CallerRights {
         return null;
     }
 
+    boolean hasExpired(Credential credential) {
+        return clock.nowMs() >= credential.expiresMs();
+    }
+
     boolean holds(Credential credential) {
         return credential.holds(users.get(), clock.nowMs());
     }

@@ -8,6 +8,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,8 @@ final class Handshake {
 
     private static final String ACCEPT_GUID = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
     private static final int KEY_BYTES = 16;
+    private static final Pattern TOKEN =
+            Pattern.compile(Pattern.quote(HttpCall.BEARER_PROTOCOL) + "[^,]*");
 
     private Handshake() {}
 
@@ -85,7 +88,7 @@ final class Handshake {
         throw new ProblemException(
                 Problem.badRequest(
                         "subprotocol "
-                                + offered
+                                + TOKEN.matcher(offered).replaceAll("(token)")
                                 + " is not supported: offer "
                                 + spoken.stream()
                                         .map(Subprotocol::token)

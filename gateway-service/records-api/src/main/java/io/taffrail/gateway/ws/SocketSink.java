@@ -139,7 +139,9 @@ final class SocketSink implements RecordSink {
         var problem = Problem.of(rejected);
         socket.send(ServerFrames.error(id, problem));
         if (isWhatSocketIsFor) {
-            socket.close(CloseCode.ofStatus(problem.status()), problem.title());
+            int code = CloseCode.ofStatus(problem.status());
+            socket.close(
+                    code, code == CloseCode.UNAUTHENTICATED ? problem.detail() : problem.title());
         }
     }
 

@@ -113,6 +113,14 @@ public final class SocketUpgrades implements SocketDoor {
                 socket -> new OperationsSession(socket, services, caller, subprotocol, null));
     }
 
+    /** Opens a socket only to close it, with 4000 plus the problem's status. */
+    public void reject(HttpCall call, Problem problem) throws IOException, ServletException {
+        open(
+                call,
+                Handshake.subprotocol(call, BOTH),
+                socket -> new RejectedSession(socket, problem));
+    }
+
     /** Opens a socket for a session that supports only JSON. */
     public void upgrade(HttpCall call, Function<Socket, Session> session)
             throws IOException, ServletException {

@@ -97,7 +97,9 @@ final class SecurityChain {
     }
 
     private Filter tokens(AuthenticationManager users) {
-        var filter = new BearerTokenAuthenticationFilter(users, new ShownTokens());
+        var filter =
+                new BearerTokenAuthenticationFilter(
+                        ShownTokens.restrictingUrls(users), new ShownTokens());
         filter.setAuthenticationEntryPoint(refusals);
         return filter;
     }

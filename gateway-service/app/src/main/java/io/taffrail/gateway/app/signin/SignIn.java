@@ -100,11 +100,11 @@ public final class SignIn {
     /**
      * @param isOpen whether a request may go on without a user
      */
-    public SignInFilter filter(Predicate<HttpServletRequest> isOpen) {
+    public SignInFilter filter(Predicate<HttpServletRequest> isOpen, HandshakeRejection sockets) {
         return new SignInFilter(
                 this::isAsked,
                 rights,
-                () -> security(isOpen),
+                () -> security(isOpen, sockets),
                 request -> accounts.users() == AccessImage.UNKNOWN && needsUsers(request, isOpen));
     }
 
@@ -142,11 +142,11 @@ public final class SignIn {
         }
     }
 
-    private Filter security(Predicate<HttpServletRequest> isOpen) {
+    private Filter security(Predicate<HttpServletRequest> isOpen, HandshakeRejection sockets) {
         synchronized (lock) {
             Filter known = security;
             if (known == null) {
-                known = assemble(isOpen);
+                known = assemble(isOpen, sockets);
                 security = known;
             }
             return known;
@@ -173,7 +173,7 @@ public final class SignIn {
         };
     }
 
-    private Filter assemble(Predicate<HttpServletRequest> isOpen) {
+    private Filter assemble(Predicate<HttpServletRequest> isOpen, HandshakeRejection sockets) {
         var sessions =
                 new SessionCookies(
                         signed("sessions"),
@@ -181,7 +181,7 @@ public final class SignIn {
                         new ListenerSettings(settings.kafkas()).get(ListenerConfigs.GROUPS_CLAIM),
                         clock,
                         settings.sessionMax());
-        var refusals = new SignInRefusals(refused, clock);
+        var refusals = new SignInRefusals(refused, clock, sockets);
         var chain = new SecurityChain(sessions, refusals, CertificateNames.of(settings.kafkas()));
         List<Filter> openId =
                 settings.openId() == null

@@ -2,9 +2,12 @@ package io.taffrail.gateway.app.signin;
 
 import io.micrometer.core.instrument.Counter;
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.ProxyErrors;
 import io.taffrail.kernel.runtime.Clock;
+import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -12,6 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpHeaders;
+import org.springframework.security.authentication.CredentialsExpiredException;
 import org.springframework.security.authentication.InsufficientAuthenticationException;
 import org.springframework.security.authentication.ProviderNotFoundException;
 import org.springframework.security.core.AuthenticationException;
@@ -28,12 +32,14 @@ final class SignInRefusals implements AuthenticationEntryPoint {
 
     private final Counter refused;
     private final Clock clock;
+    private final HandshakeRejection sockets;
     private final AtomicLong loggedMs = new AtomicLong();
     private final AtomicLong unlogged = new AtomicLong();
 
-    SignInRefusals(Counter refused, Clock clock) {
+    SignInRefusals(Counter refused, Clock clock, HandshakeRejection sockets) {
         this.refused = refused;
         this.clock = clock;
+        this.sockets = sockets;
     }
 
     @Override
@@ -41,7 +47,7 @@ final class SignInRefusals implements AuthenticationEntryPoint {
             HttpServletRequest request,
             HttpServletResponse response,
             AuthenticationException refusal)
-            throws IOException {
+            throws IOException, ServletException {
         if (refusal instanceof CannotCheckYet later) {
             ProxyErrors.answerByPath(request, response, later.problem());
             return;
@@ -50,8 +56,33 @@ final class SignInRefusals implements AuthenticationEntryPoint {
         if (!hasShownNothing) {
             count(request);
         }
-        offer(request, response);
-        ProxyErrors.answerByPath(request, response, Problem.unauthorized(inWords(refusal)));
+        if (!ShownTokens.isBrowserHandshake(request) || !closeSocket(request, response, refusal)) {
+            offer(request, response);
+            ProxyErrors.answerByPath(request, response, Problem.unauthorized(inWords(refusal)));
+        }
+    }
+
+    /**
+     * A browser hides the status of a failed handshake from the page, but not a close code.
+     *
+     * @return false if the handshake is invalid, or there is no room for the socket
+     */
+    private boolean closeSocket(
+            HttpServletRequest request,
+            HttpServletResponse response,
+            AuthenticationException refusal)
+            throws IOException, ServletException {
+        // The same reason as when the token ends on an open socket.
+        String reason =
+                refusal instanceof CredentialsExpiredException
+                        ? String.valueOf(refusal.getMessage())
+                        : inWords(refusal);
+        try {
+            sockets.reject(new HttpCall(request, response), Problem.unauthorized(reason));
+            return true;
+        } catch (ProblemException cannotUpgrade) {
+            return false;
+        }
     }
 
     /** Says how one can sign in; an answer that is no refusal may say so too (RFC 9110). */
@@ -69,6 +100,7 @@ final class SignInRefusals implements AuthenticationEntryPoint {
             case InsufficientAuthenticationException _ -> CallerAccess.SIGN_IN;
             case ProviderNotFoundException _ ->
                     "the token is neither an API key nor from a trusted issuer";
+            case ShownTokens.NotAllowedInUrl _ -> String.valueOf(refusal.getMessage());
             default -> "the credentials are invalid or expired: " + refusal.getMessage();
         };
     }

@@ -60,6 +60,10 @@ final class SignedIn extends AbstractAuthenticationToken {
         return rights.of(caller, credential, scope);
     }
 
+    boolean hasBrowserToken() {
+        return scope != null;
+    }
+
     Credential credential() {
         return credential;
     }
