@@ -1,15 +1,18 @@
-// Packs the scripts and styles of dist once, so that a gateway sends them packed without any work.
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+// Adds the TypeScript client to dist, and packs the scripts and styles once, so that a gateway sends them packed without any work.
+import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { constants, gzipSync } from "node:zlib";
 
-const assets = join(dirname(fileURLToPath(import.meta.url)), "..", "dist", "assets");
+const dist = join(dirname(fileURLToPath(import.meta.url)), "..", "dist");
+const assets = join(dist, "assets");
+const client = join(dist, "client.js");
 /** Below this a packet of the network is not full anyway. */
 const BYTES_MIN = 1_024;
 
-for (const name of readdirSync(assets).filter((each) => /\.(js|css|svg)$/.test(each))) {
-  const file = join(assets, name);
+copyFileSync(join(dist, "..", "..", "clients", "typescript", "dist", "client.js"), client);
+const files = readdirSync(assets).filter((name) => /\.(js|css|svg)$/.test(name)).map((name) => join(assets, name));
+for (const file of [client, ...files]) {
   const content = readFileSync(file);
   if (content.length < BYTES_MIN) continue;
   writeFileSync(`${file}.gz`, gzipSync(content, { level: constants.Z_BEST_COMPRESSION }));

@@ -1,17 +1,21 @@
-// What Maven calls: `node build/run.mjs build|test`. Runs npm only when its input has changed, so that a build of
+// What Maven calls: `node build/run.mjs build|test|client`. Runs npm only when its input has changed, so that a build of
 // the whole tree costs nothing here. The input is known by its content: checking out a branch changes times.
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const NODE_MAJOR_MIN = 20;
 const home = join(dirname(fileURLToPath(import.meta.url)), "..");
-const SOURCES = ["index.html", "package.json", "package-lock.json", "tsconfig.json", "vite.config.ts", "build", "public", "src"];
+const CLIENT = "../clients/typescript";
+const CLIENT_SOURCES = ["package.json", "package-lock.json", "build", `${CLIENT}/src`, `${CLIENT}/tsconfig.json`];
+const SOURCES = [...CLIENT_SOURCES, "index.html", "tsconfig.json", "vite.config.ts", "public", "src"];
+const client = { inputs: CLIENT_SOURCES, stamp: `${CLIENT}/dist/.built-from`, commands: [["run", "client"]] };
 const steps = {
+  client,
   build: { inputs: SOURCES, stamp: "dist/.built-from", commands: [["run", "build"]] },
-  test: { inputs: [...SOURCES, ".oxlintrc.json", "test", "dev"], stamp: "target/.tested", commands: [["run", "lint"], ["test"]] },
+  test: { inputs: [...SOURCES, ".oxlintrc.json", "test", "dev", `${CLIENT}/test`, "../examples/live-orders"], stamp: "target/.tested", commands: [["run", "lint"], ["test"], ["run", "test:client"]] },
 };
 
 function filesBelow(path) {
@@ -23,7 +27,7 @@ function filesBelow(path) {
 function fingerprint(inputs) {
   const hash = createHash("sha256");
   for (const file of inputs.flatMap((input) => filesBelow(join(home, input)))) {
-    hash.update(file.slice(home.length)).update("\0").update(readFileSync(file)).update("\0");
+    hash.update(relative(home, file)).update("\0").update(readFileSync(file)).update("\0");
   }
   return hash.digest("hex");
 }
@@ -48,12 +52,14 @@ function fail(message) {
 }
 
 const step = steps[process.argv[2]];
-if (!step) fail(`${process.argv[2]} is no step: use build or test`);
+if (!step) fail(`${process.argv[2]} is no step: use build, test or client`);
 const major = Number(process.versions.node.split(".")[0]);
 if (major < NODE_MAJOR_MIN) fail(`Node ${process.versions.node} is too old: install ${NODE_MAJOR_MIN} or later`);
 
-const print = fingerprint(step.inputs);
-if (!isAsNoted(step.stamp, print)) {
+// The other steps copy or test the client.
+for (const { inputs, stamp, commands } of new Set([client, step])) {
+  const print = fingerprint(inputs);
+  if (isAsNoted(stamp, print)) continue;
   const packages = fingerprint(["package.json", "package-lock.json"]);
   if (!isAsNoted("node_modules/.installed-from", packages)) {
     // An installation that is interrupted must not pass for a complete one.
@@ -61,6 +67,6 @@ if (!isAsNoted(step.stamp, print)) {
     npm("ci", "--no-audit", "--no-fund");
     note("node_modules/.installed-from", packages);
   }
-  for (const command of step.commands) npm(...command);
-  note(step.stamp, print);
+  for (const command of commands) npm(...command);
+  note(stamp, print);
 }

@@ -1,4 +1,4 @@
-# Health checks, metrics, and the types that all APIs share.
+# Health checks, metrics, files for clients, and the types that all APIs share.
 paths:
   /healthz:
     get:
@@ -96,6 +96,18 @@ paths:
       summary: Read Prometheus metrics
       responses:
         '200': {description: The metrics., content: {text/plain: {schema: {type: string}}}}
+  /client.js:
+    get:
+      tags: [clients]
+      summary: Download the TypeScript client
+      responses:
+        '200': {description: An ES module that any origin may import., content: {text/javascript: {schema: {type: string}}}}
+  /asyncapi.json:
+    get:
+      tags: [clients]
+      summary: Describe the WebSocket protocol
+      responses:
+        '200': {description: An AsyncAPI 3.0 document., content: {application/json: {schema: {$ref: '#/components/schemas/JsonValue'}}}}
 components:
   schemas:
     HealthStatus:

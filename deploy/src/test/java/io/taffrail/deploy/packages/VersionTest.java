@@ -30,6 +30,7 @@ class VersionTest {
                     deploy/image/Dockerfile  | image.version="(.+)"
                     deploy/connect/pom.xml   | <version>([^<]+)</version>
                     web-ui/package.json      | "version": "(.+)"
+                    clients/typescript/package.json | "version": "(.+)"
                     web-ui/package-lock.json | "version": "(.+)"
                     docs/guides/install.md   | taffrail_(.+)_amd64.deb
                     docs/guides/install.md   | tar xf taffrail-(.+)-linux-

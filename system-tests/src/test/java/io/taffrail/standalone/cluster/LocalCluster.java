@@ -64,13 +64,25 @@ public final class LocalCluster implements AutoCloseable {
         return up(directory, FIRST_PORT + PORTS_EACH, shape);
     }
 
+    /**
+     * @param environment of the nodes, each variable as NAME=VALUE
+     */
+    static LocalCluster withEnvironment(Path directory, List<String> environment, String... shape) {
+        return up(directory, FIRST_PORT + PORTS_EACH, environment, shape);
+    }
+
     private static LocalCluster up(Path directory, int firstPort, String... shape) {
+        return up(directory, firstPort, List.of(), shape);
+    }
+
+    private static LocalCluster up(
+            Path directory, int firstPort, List<String> environment, String... shape) {
         List<String> words = new ArrayList<>(List.of(shape));
         words.addAll(List.of("--kafka-port", Integer.toString(firstPort + KAFKA)));
         words.addAll(List.of("--http-port", Integer.toString(firstPort + HTTP)));
         words.addAll(List.of("--port-base", Integer.toString(firstPort + AMONG_NODES)));
         try {
-            Program up = taffrail(directory, "up", words.toArray(String[]::new));
+            Program up = taffrail(directory, environment, "up", words.toArray(String[]::new));
             assertThat(up.output())
                     .contains("the cluster is up: http://127.0.0.1:" + (firstPort + HTTP));
             return new LocalCluster(directory, firstPort);
@@ -85,6 +97,11 @@ public final class LocalCluster implements AutoCloseable {
      * The first one as typed, since it builds what is not built yet; the others in this process.
      */
     private static Program taffrail(Path directory, String command, String... more) {
+        return taffrail(directory, List.of(), command, more);
+    }
+
+    private static Program taffrail(
+            Path directory, List<String> environment, String command, String... more) {
         List<String> words = new ArrayList<>();
         words.addAll(List.of("cluster", command, "--data", directory.toString()));
         words.addAll(List.of(more));
@@ -92,6 +109,8 @@ public final class LocalCluster implements AutoCloseable {
             return TaffrailCommand.run(words.toArray(String[]::new));
         }
         words.addFirst(Path.of("..", "taffrail").toString());
+        words.addAll(0, environment);
+        words.addFirst("env");
         return Program.run(words.toArray(String[]::new));
     }
 

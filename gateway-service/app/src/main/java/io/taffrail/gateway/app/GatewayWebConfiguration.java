@@ -2,6 +2,7 @@ package io.taffrail.gateway.app;
 
 import io.micrometer.observation.ObservationRegistry;
 import io.taffrail.gateway.app.openapi.ApiDescription;
+import io.taffrail.gateway.app.openapi.AsyncApiController;
 import io.taffrail.gateway.app.openapi.RecordSchemas;
 import io.taffrail.gateway.app.routes.AuditedRoutes;
 import io.taffrail.gateway.app.routes.DestructiveRoutes;
@@ -59,6 +60,8 @@ import org.springframework.web.filter.UrlHandlerFilter;
     AdministrationConfiguration.class,
     DashboardConfiguration.class,
     DashboardViewsConfiguration.class,
+    ClientScriptConfiguration.class,
+    AsyncApiController.class,
     GatewayMeters.class,
     ApiDescription.class,
     RecordSchemas.class,

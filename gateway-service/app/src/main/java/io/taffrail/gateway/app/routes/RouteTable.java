@@ -242,6 +242,7 @@ public final class RouteTable {
             GET    /ui/assets/**                                         nothing
             GET    /ui/groups/*                                          nothing
             GET    /ui/schemas/*                                         nothing
+            GET    /client.js                                            nothing
             GET    /healthz                                              nothing
             GET    /healthy                                              nothing
             GET    /readyz                                               nothing
@@ -260,6 +261,7 @@ public final class RouteTable {
             GET    /openapi.json                                         user
             GET    /openapi.json.yaml                                    user
             GET    /openapi.json/swagger-config                          user
+            GET    /asyncapi.json                                        user
             GET    /swagger-ui.html                                      user
             *      /**                                                   user
             """;
@@ -273,9 +275,10 @@ public final class RouteTable {
     /** Files of libraries, whose routes have their versions in them. */
     private static final List<String> LIBRARIES = List.of("/swagger-ui", "/webjars/");
 
-    /** Health, the files of the dashboard, and how to sign in. */
+    /** The TypeScript client, health checks, and how to sign in. */
     private static final List<String> OPEN =
             List.of(
+                    "/client.js",
                     "/healthz",
                     "/healthy",
                     "/readyz",

@@ -1,0 +1,51 @@
+import type { AppendedRecord } from "./api.js";
+import { bufferSize } from "./credit.js";
+import { type ClientOptions, Gateways } from "./gateways.js";
+import { type NewRecord, type ProduceOptions, Producer } from "./producer.js";
+import { type SubscribeOptions, Subscription } from "./subscription.js";
+import { type TableOptions, tableVersions } from "./table.js";
+import { type JobHandler, work, type WorkOptions } from "./worker.js";
+
+export type * from "./api.js";
+export type { Token, TokenSource } from "./credentials.js";
+export { AuthenticationError, ConnectionError, InvalidRequestError, LockLostError, NotFoundError, PermissionError, PositionLostError, type Reset, TaffrailError } from "./errors.js";
+export { parseJson, stringifyJson } from "./json.js";
+export type { ConsumedRecord } from "./records.js";
+export { type Job, RejectJob, RetryJob } from "./worker.js";
+export type { ClientOptions, JobHandler, NewRecord, ProduceOptions, SubscribeOptions, Subscription, TableOptions, WorkOptions };
+
+/** A client of one cluster. It has connections only while a loop or a worker runs, so it needs no closing. */
+export class Taffrail {
+  readonly #gateways: Gateways;
+  readonly #producer: Producer;
+
+  /** @param urls the gateways, which are tried in this order */
+  constructor(urls: string | readonly string[], options: ClientOptions = {}) {
+    this.#gateways = new Gateways([urls].flat(), options);
+    this.#producer = new Producer(this.#gateways);
+  }
+
+  /** Writes a record exactly once. Concurrent calls share requests, and are stored in their order. */
+  produce(topic: string, record: NewRecord, options?: ProduceOptions): Promise<AppendedRecord>;
+  /** Writes all of the records or none. */
+  produce(topic: string, records: readonly NewRecord[], options?: ProduceOptions): Promise<AppendedRecord[]>;
+  async produce(topic: string, records: NewRecord | readonly NewRecord[], options: ProduceOptions = {}): Promise<AppendedRecord | AppendedRecord[]> {
+    const results = await this.#producer.produce(topic, [records].flat(), options);
+    return Array.isArray(records) ? results : results[0]!;
+  }
+
+  /** Streams records, and reconnects without a gap. */
+  subscribe<V = unknown>(topics: string | readonly string[], options: SubscribeOptions = {}): Subscription<V> {
+    return new Subscription(this.#gateways, [topics].flat(), options);
+  }
+
+  /** Yields the rows of a compacted topic when they are loaded, and after each change. The map is updated in place. */
+  table<V = unknown>(topic: string, options: TableOptions = {}): AsyncGenerator<ReadonlyMap<string, V>, void> {
+    return tableVersions(this.#gateways, topic, options, bufferSize(options));
+  }
+
+  /** Processes a queue. Resolves when the signal is aborted and the jobs in progress have finished. */
+  work<V = unknown>(topic: string, group: string, handler: JobHandler<V>, options: WorkOptions<V> = {}): Promise<void> {
+    return work(this.#gateways, topic, group, handler, options);
+  }
+}

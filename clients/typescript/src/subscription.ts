@@ -1,0 +1,99 @@
+import type { SubscribeFrame, TopicRecord } from "./api.js";
+import { bufferSize, creditFor, type StreamOptions } from "./credit.js";
+import { PositionLostError, type Reset } from "./errors.js";
+import type { Gateways } from "./gateways.js";
+import { Membership } from "./membership.js";
+import { connections } from "./reconnect.js";
+import { type ConsumedRecord, formats, ID } from "./records.js";
+import { within } from "./timing.js";
+
+export interface SubscribeOptions extends StreamOptions {
+  /** `latest` (the default), `earliest`, `-100`, a time, a duration such as `10m`, or a saved `position`. */
+  from?: string;
+  partitions?: number[];
+  /** Joins a consumer group. A record is committed when the loop requests the next one. */
+  group?: string;
+  isolation?: SubscribeFrame["isolation"];
+  /** Continues at the earliest record after the position was lost. Without it, the loop throws `PositionLostError`. */
+  onReset?: (reset: Reset) => void;
+  /** Called once, when the loop has reached the end of the log. */
+  onCaughtUp?: () => void;
+}
+
+/** The records of some topics, for one `for await` loop. It connects when the loop starts. */
+export class Subscription<V = unknown> implements AsyncIterable<ConsumedRecord<V>> {
+  readonly #records: AsyncGenerator<ConsumedRecord<V>, void>;
+  #resume: string | undefined;
+  /** The record in progress, unless it is the last of its frame and `#resume` is exact. */
+  #partway: TopicRecord | undefined;
+  #commit: (() => Promise<Error | undefined>) | undefined;
+
+  /** @internal */
+  constructor(gateways: Gateways, topics: string[], options: SubscribeOptions) {
+    this.#records = this.#read(gateways, topics, options, bufferSize(options));
+  }
+
+  [Symbol.asyncIterator](): AsyncGenerator<ConsumedRecord<V>, void> {
+    return this.#records;
+  }
+
+  /** The position after the last record that the loop has received. Pass it as `from` to continue later. */
+  get position(): string | undefined {
+    const record = this.#partway;
+    if (!record) return this.#resume;
+    // A frame has records of one partition.
+    const next = (entry: string) => entry.replace(new RegExp(`(?<=[:,]${record.partition}=)\\d+`), `${BigInt(record.offset) + 1n}`);
+    return this.#resume?.replace(/[^;]+/g, (entry) => (entry.split(/[@:]/)[0] === record.topic ? next(entry) : entry));
+  }
+
+  /** Commits the current record of a group member, and waits for the confirmation. Call it before `break`. */
+  async commit(): Promise<void> {
+    if (!this.#commit) throw new TypeError("there is nothing to commit: call commit() in a loop over a subscription with a group");
+    const error = await this.#commit();
+    if (error) throw error;
+  }
+
+  async *#read(gateways: Gateways, topics: string[], options: SubscribeOptions, buffer: number): AsyncGenerator<ConsumedRecord<V>, void> {
+    const { signal, from, partitions, group, filter, isolation, onReset } = options;
+    let onCaughtUp = options.onCaughtUp;
+    for await (const connection of connections(gateways, signal)) {
+      const member = group ? new Membership(connection) : undefined;
+      const consumed = creditFor(connection, buffer);
+      const ack = member && "manual";
+      connection.send({ type: "subscribe", id: ID, topics, partitions, from, resume: this.#resume, group, ack, filter, isolation, format: formats(options), credit: buffer });
+      // A member stays connected to commit the record in progress.
+      if (!member) signal?.addEventListener("abort", () => connection.close(), { signal: connection.closed });
+      try {
+        for (let frame; (frame = await connection.next()); ) {
+          // A later token is not adopted here: it would hide a reset whose frame is lost with the connection.
+          if (frame.type === "subscribed") this.#resume ??= frame.resume;
+          if (frame.type === "caught_up") {
+            onCaughtUp?.();
+            onCaughtUp = undefined;
+          }
+          if (frame.type === "reset") {
+            const { reason, topic, partition, from, to } = frame;
+            const reset = { reason, topic, partition, from, to };
+            if (!onReset) throw new PositionLostError(reset);
+            onReset(reset);
+          }
+          if (frame.type !== "records") continue;
+          const records = frame.records as TopicRecord[];
+          this.#resume = frame.resume || this.#resume;
+          for (const record of records) {
+            if (member && !member.owns(record)) break;
+            this.#partway = record === records.at(-1) ? undefined : record;
+            this.#commit = member && (() => member.commit(record));
+            yield record as ConsumedRecord<V>;
+            void member?.commit(record);
+            if (signal?.aborted) return;
+          }
+          this.#partway = undefined;
+          consumed(records.length);
+        }
+      } finally {
+        if (member) await within(member.idle, gateways.silenceMs);
+      }
+    }
+  }
+}

@@ -1,0 +1,325 @@
+// The client against the secured node at TAFFRAIL_URL. TypeScriptClientTest starts one.
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { AuthenticationError, ConnectionError, InvalidRequestError, LockLostError, NotFoundError, PermissionError, PositionLostError, RejectJob, RetryJob, Taffrail } from "../dist/client.js";
+import { adminAt, proxyTo, range, until } from "./support.mjs";
+
+const url = process.env.TAFFRAIL_URL;
+const admin = adminAt(url);
+const { key } = await admin("POST", "~/api-keys", {});
+const direct = new Taffrail(url, { token: key });
+const run = Date.now();
+let topics = 0;
+
+/** A new topic, and a client whose connections go through a proxy. */
+async function setUp(test, { partitions = 1, configs, ...options } = {}) {
+  const topic = `client-${run}-${topics++}`;
+  const create = () => admin("POST", "~/topics", { topic_name: topic, partitions_count: partitions, configs });
+  await create();
+  const proxy = await proxyTo(url, test);
+  const retries = [];
+  const stop = new AbortController();
+  test.after(() => stop.abort());
+  const connect = (more, urls = proxy.url) => new Taffrail(urls, { token: key, onRetry: (error) => retries.push(error), ...options, ...more });
+  const write = (values, fields) => direct.produce(topic, values.map((value) => ({ value, ...fields })));
+  const stored = async () => (await admin("GET", `/topics/${topic}/records?limit=5000`)).records.map((record) => record.value);
+  const queue = () => admin("GET", `/topics/${topic}/queues/${topic}`);
+  return { topic, create, proxy, retries, stop, signal: stop.signal, connect, client: connect(), write, stored, queue };
+}
+
+/** Collects values in the background. */
+function collect(records) {
+  const result = { values: [] };
+  result.done = (async () => {
+    for await (const record of records) result.values.push(record.value);
+  })();
+  result.has = (count) => Promise.race([until(() => result.values.length >= count), result.done]);
+  return result;
+}
+
+async function take(records, count) {
+  const taken = [];
+  for await (const record of records) if (taken.push(record) === count) break;
+  return taken;
+}
+
+const valuesOf = (records) => records.map((record) => record.value);
+const count = (text, part) => text.split(part).length - 1;
+
+describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
+  it("batches concurrent calls, and stores them in order", async (test) => {
+    const { topic, client, proxy, stored } = await setUp(test);
+    const results = await Promise.all(range(2500).map((value) => client.produce(topic, { value })));
+    assert.deepEqual(await stored(), range(2500));
+    assert.equal(results[2].offset, 2);
+    assert.equal(results[2].topic, topic);
+    assert.equal(count(proxy.received, "HTTP/1.1 200"), 3);
+  });
+
+  it("writes once when a response is lost or a key is repeated", async (test) => {
+    const { topic, client, proxy, retries, stored } = await setUp(test);
+    proxy.state = "lossy";
+    await client.produce(topic, { value: "a" });
+    assert.ok(retries[0] instanceof ConnectionError);
+    for (const each of [client, direct]) await each.produce(topic, { value: "b" }, { idempotencyKey: "b" });
+    assert.deepEqual(await stored(), ["a", "b"]);
+  });
+
+  it("fails only the invalid calls of a batch", async (test) => {
+    const { topic, client, stored } = await setUp(test);
+    const results = await Promise.allSettled([{ value: 1 }, { value: 2, timestamp: "never" }, { value: 3 }, { value: 4, partition: 9 }].map((record) => client.produce(topic, record)));
+    assert.ok(results[1].reason instanceof InvalidRequestError);
+    assert.ok(results[3].reason instanceof NotFoundError);
+    assert.deepEqual(await stored(), [1, 3]);
+  });
+
+  it("slows down to the rate of a browser token", async (test) => {
+    const { topic, connect, stored } = await setUp(test);
+    const client = connect({ token: await admin("POST", "/tokens", { topic, operations: ["WRITE"], records_per_s: 10 }) });
+    await Promise.all(range(14).map((value) => client.produce(topic, { value })));
+    assert.deepEqual(await stored(), range(14));
+  });
+
+  it("preserves large integers, bytes and large records", async (test) => {
+    const { topic, client } = await setUp(test);
+    const values = [{ id: 2n ** 63n - 1n, n: 1 }, "é".repeat(200_000), "x".repeat(200)];
+    await client.produce(topic, [...values, Uint8Array.of(255, 0)].map((value) => ({ value, headers: { h: "v" } })));
+    const records = await take(client.subscribe(topic, { from: "earliest" }), 4);
+    assert.deepEqual(valuesOf(records), [...values, { base64: "/wA=" }]);
+    assert.deepEqual(records[0].headers, { h: "v" });
+  });
+
+  it("reports errors by type", async (test) => {
+    const { topic, client, connect, proxy } = await setUp(test);
+    await assert.rejects(take(client.subscribe("missing"), 1), NotFoundError);
+    await assert.rejects(take(client.subscribe(topic, { from: "soon" }), 1), InvalidRequestError);
+    for (const token of ["wrong", () => "wrong", undefined]) {
+      await assert.rejects(take(connect({ token }).subscribe(topic), 1), AuthenticationError);
+      await assert.rejects(connect({ token }).produce(topic, { value: 1 }), AuthenticationError);
+    }
+    const reader = connect({ token: await admin("POST", "/tokens", { topic }) });
+    await assert.rejects(reader.produce(topic, { value: 1 }), PermissionError);
+    proxy.cut("down");
+    await assert.rejects(take(connect({ timeoutMs: 200 }).subscribe(topic), 1), ConnectionError);
+    await assert.rejects(connect({ timeoutMs: 200 }).produce(topic, { value: 1 }), { name: "ConnectionError", outcomeUnknown: true });
+  });
+
+  it("receives no more than its buffer ahead of the loop, and resumes in the middle of a frame", async (test) => {
+    const { topic, client, proxy, write } = await setUp(test, { silenceMs: 4000 });
+    await write(range(100));
+    const subscription = client.subscribe(topic, { from: "earliest", buffer: 10 });
+    for await (const { value } of subscription) {
+      if (value < 2) continue;
+      await until(() => proxy.received.includes('"pong"'));
+      break;
+    }
+    assert.equal(count(proxy.received, '"offset"'), 10);
+    assert.deepEqual(valuesOf(await take(client.subscribe(topic, { from: subscription.position, buffer: 1 }), 97)), range(97, 3));
+  });
+
+  it("has no gap or duplicate when connections break", async (test) => {
+    const { topic, client, proxy, retries, write } = await setUp(test);
+    await write(range(300));
+    const values = [];
+    for await (const { value } of client.subscribe(topic, { from: "earliest", buffer: 20 })) {
+      if (values.push(value) === 300) break;
+      if (value % 100 === 7) proxy.cut();
+    }
+    assert.deepEqual(values, range(300));
+    assert.ok(retries.length >= 3);
+  });
+
+  it("misses nothing that is written before its first record or to a new partition", async (test) => {
+    const { topic, client, proxy, write, stop, signal } = await setUp(test);
+    await write(["before"]);
+    let isLive = false;
+    const reader = collect(client.subscribe(topic, { signal, onCaughtUp: () => (isLive = true) }));
+    await until(() => isLive);
+    proxy.cut("down");
+    await write(["old partition"]);
+    await admin("PATCH", `~/topics/${topic}`, { partitions_count: 2 });
+    await write(["new partition"], { partition: 1 });
+    proxy.state = "up";
+    await reader.has(2);
+    stop.abort();
+    await reader.done;
+    assert.deepEqual(reader.values.toSorted(), ["new partition", "old partition"]);
+  });
+
+  it("moves to another gateway when one is silent", async (test) => {
+    const { topic, connect, proxy, retries, write, signal } = await setUp(test, { silenceMs: 2000 });
+    await write([0]);
+    const reader = collect(connect({}, [proxy.url, url]).subscribe(topic, { from: "earliest", signal }));
+    await reader.has(1);
+    proxy.state = "frozen";
+    await write([1]);
+    await reader.has(2);
+    assert.deepEqual(reader.values, [0, 1]);
+    assert.match(retries[0].message, /silent for 2000 ms/);
+  });
+
+  it("renews its token without reconnecting", async (test) => {
+    const { topic, connect, proxy, retries, write, signal } = await setUp(test);
+    const expiries = [];
+    const token = async () => {
+      const issued = await admin("POST", "/tokens", { topic, key: "mine", expires_in: expiries.length === 0 ? 5 : 600 });
+      expiries.push(Date.parse(issued.expires_at));
+      return issued;
+    };
+    const reader = collect(connect({ token }).subscribe(topic, { from: "earliest", signal }));
+    await until(() => Date.now() > expiries[0]);
+    await write(["theirs"], { key: "other" });
+    await write(["mine"], { key: "mine" });
+    await reader.has(1);
+    assert.deepEqual(reader.values, ["mine"]);
+    assert.equal(expiries.length, 2);
+    assert.ok(proxy.received.includes('"authenticated"'));
+    assert.deepEqual(retries, []);
+  });
+
+  it("reports that retention has overtaken it", async (test) => {
+    const { topic, client, write } = await setUp(test);
+    await write(range(5));
+    const subscription = client.subscribe(topic, { from: "earliest" });
+    await take(subscription, 1);
+    await admin("POST", `~/topics/${topic}/records:delete`, { before: "3" });
+    const from = subscription.position;
+    await assert.rejects(take(client.subscribe(topic, { from }), 1), PositionLostError);
+    const resets = [];
+    assert.deepEqual(valuesOf(await take(client.subscribe(topic, { from, onReset: (reset) => resets.push(reset) }), 2)), [3, 4]);
+    assert.deepEqual(resets, [{ reason: "out_of_range", topic, partition: 0, from: 1, to: 3 }]);
+  });
+
+  it("follows a recreated topic from its start", async (test) => {
+    const { topic, client, create, write, signal } = await setUp(test);
+    await write(["old"]);
+    const resets = [];
+    const reader = collect(client.subscribe(topic, { from: "earliest", signal, onReset: (reset) => resets.push(reset.reason) }));
+    await reader.has(1);
+    await admin("DELETE", `~/topics/${topic}`);
+    await create();
+    await write(range(3));
+    await reader.has(4);
+    assert.deepEqual(reader.values, ["old", 0, 1, 2]);
+    assert.deepEqual(resets, ["topic_recreated"]);
+  });
+
+  it("commits in a group only what the loop has processed", async (test) => {
+    const { topic, client, write, stop, signal } = await setUp(test);
+    await write(range(10));
+    const member = (more) => client.subscribe(topic, { group: topic, from: "earliest", ...more });
+    assert.deepEqual(valuesOf(await take(member(), 3)), [0, 1, 2]);
+    const second = member();
+    for await (const { value } of second) {
+      assert.equal(value, 2);
+      await second.commit();
+      break;
+    }
+    for await (const { value } of member({ signal })) {
+      assert.equal(value, 3);
+      stop.abort();
+    }
+    assert.deepEqual(valuesOf(await take(member(), 1)), [4]);
+  });
+
+  it("shares the partitions of a group, and takes them back", async (test) => {
+    const { topic, client, write, signal } = await setUp(test, { partitions: 2 });
+    const leave = new AbortController();
+    const join = (options) => collect(client.subscribe(topic, { group: `${topic}-shared`, from: "earliest", ...options }));
+    const writeBoth = (value) => Promise.all([0, 1].map((partition) => write([value + partition], { partition })));
+    const first = join({ signal });
+    await writeBoth(0);
+    await first.has(2);
+    let isAssigned = false;
+    const second = join({ signal: leave.signal, onCaughtUp: () => (isAssigned = true) });
+    await until(() => isAssigned);
+    await writeBoth(2);
+    await Promise.all([first.has(3), second.has(1)]);
+    leave.abort();
+    await second.done;
+    await writeBoth(4);
+    await first.has(5);
+    assert.deepEqual([...first.values, ...second.values].toSorted(), range(6));
+  });
+
+  it("keeps a table current across a disconnection", async (test) => {
+    const { topic, client, proxy } = await setUp(test, { configs: [{ name: "cleanup.policy", value: "compact" }] });
+    const put = (rows) => direct.produce(topic, Object.entries(rows).map(([name, value]) => ({ key: name, value })));
+    const versions = client.table(topic);
+    test.after(() => versions.return());
+    const next = async () => Object.fromEntries((await versions.next()).value);
+    assert.deepEqual(await next(), {});
+    await put({ a: 1, 7: 2 });
+    assert.deepEqual(await next(), { a: 1, 7: 2 });
+    await put({ 7: null });
+    assert.deepEqual(await next(), { a: 1 });
+    proxy.cut();
+    await put({ a: null, b: 3 });
+    assert.deepEqual(await next(), { b: 3 });
+  });
+
+  it("runs jobs concurrently, and retries or rejects those that fail", async (test) => {
+    const { topic, client, write, queue, stop, signal } = await setUp(test);
+    await write(range(12));
+    const attempts = [];
+    const errors = [];
+    let running = 0;
+    let runningMax = 0;
+    const handler = async ({ value, delivery_count }) => {
+      attempts.push(value);
+      runningMax = Math.max(runningMax, ++running);
+      await until(() => runningMax >= 4);
+      running--;
+      if (value === 1 && delivery_count === 1) throw new Error("transient");
+      if (value === 2 && delivery_count === 1) throw new RetryJob(10);
+      if (value === 3) throw new RejectJob("x".repeat(600));
+    };
+    const worker = client.work(topic, topic, handler, { concurrency: 4, signal, onError: (error) => errors.push(error.message) });
+    await until(() => attempts.length === 14);
+    stop.abort();
+    await worker;
+    assert.equal(runningMax, 4);
+    assert.deepEqual(errors, ["transient"]);
+    await until(async () => (await queue()).accepted === 11);
+    assert.equal((await queue()).discarded, 1);
+  });
+
+  it("renews the lock of a long job, and finishes the job when it is stopped", async (test) => {
+    const { topic, client, write, queue, stop, signal } = await setUp(test);
+    await write(["long"]);
+    const errors = [];
+    const handler = async (job) => {
+      stop.abort();
+      await until(() => Date.now() > Date.parse(job.locked_until) + 500);
+    };
+    await client.work(topic, topic, handler, { lockMs: 3000, signal, onError: (error) => errors.push(error) });
+    assert.deepEqual(errors, []);
+    await until(async () => (await queue()).accepted === 1);
+  });
+
+  it("signals a lost lock, and keeps its concurrency across connections", async (test) => {
+    const { topic, client, proxy, write, stop, signal } = await setUp(test);
+    await write(["job"]);
+    const events = [];
+    const handler = async ({ delivery_count }, lock) => {
+      events.push(`start ${delivery_count}`);
+      if (delivery_count > 1) return stop.abort();
+      proxy.cut();
+      await until(() => lock.aborted);
+      events.push(lock.reason instanceof LockLostError);
+    };
+    await client.work(topic, topic, handler, { lockMs: 3000, signal, onError: (error) => events.push(error.name) });
+    assert.deepEqual(events, ["start 1", true, "LockLostError", "start 2"]);
+  });
+
+  it("settles over HTTP when its connection is lost", async (test) => {
+    const { topic, connect, proxy, write, queue, stop, signal } = await setUp(test, { silenceMs: 2000 });
+    await write(["job"]);
+    const handler = () => void (proxy.state = "frozen");
+    const worker = connect({}, [proxy.url, url]).work(topic, topic, handler, { signal });
+    await until(() => proxy.state === "frozen");
+    await until(async () => (await queue()).accepted === 1);
+    stop.abort();
+    await worker;
+  });
+});

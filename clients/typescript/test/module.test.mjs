@@ -1,0 +1,48 @@
+// What can be checked without a gateway.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { it } from "node:test";
+import { gzipSync } from "node:zlib";
+import { parseJson, stringifyJson, Taffrail } from "../dist/client.js";
+
+const GZIPPED_BYTES_MAX = 10_000;
+const script = readFileSync(new URL("../dist/client.js", import.meta.url));
+
+it("is at most 10 kB gzipped", () => {
+  const bytes = gzipSync(script).length;
+  assert.ok(bytes <= GZIPPED_BYTES_MAX, `${bytes} bytes`);
+});
+
+it("has no dependencies", () => {
+  assert.doesNotMatch(script.toString(), /\b(import|require)\s*[("'`{*]/);
+  assert.equal(JSON.parse(readFileSync(new URL("../package.json", import.meta.url))).dependencies, undefined);
+});
+
+it("parses unsafe integers as bigints, and everything else as JSON.parse does", () => {
+  const text = String.raw`{"offset":9007199254740993,"a":[-9223372036854775808,9007199254740991,0.12345678901234567,1e21],"s":"\"9007199254740993\\","9007199254740993":12345678901234567890}`;
+  assert.deepEqual(parseJson(text), {
+    offset: 9007199254740993n,
+    a: [-9223372036854775808n, 9007199254740991, 0.12345678901234566, 1e21],
+    s: '"9007199254740993\\',
+    "9007199254740993": 12345678901234567890n,
+  });
+  assert.equal(parseJson("9007199254740992"), 9007199254740992n);
+  assert.throws(() => parseJson("{12345678901234567890:1}"), SyntaxError);
+});
+
+it("writes bigints as integers, and rejects numbers that JSON lacks", () => {
+  assert.equal(stringifyJson({ a: [2n ** 64n, -1n], s: "1n" }), '{"a":[18446744073709551616,-1],"s":"1n"}');
+  assert.throws(() => stringifyJson({ total: NaN }), /"total" is NaN/);
+});
+
+it("rejects invalid arguments before it connects", async () => {
+  assert.throws(() => new Taffrail([]), /at least one URL/);
+  assert.throws(() => new Taffrail("localhost:8080"), /invalid gateway URL localhost:8080: use http/);
+  assert.throws(() => new Taffrail("http://ada:secret@localhost"), (error) => !error.message.includes("secret"));
+  const client = new Taffrail("http://localhost:0");
+  assert.throws(() => client.subscribe("t", { buffer: 0 }), /buffer is 0: use an integer from 1/);
+  await assert.rejects(client.work("t", "g", () => {}, { concurrency: 1001 }), /concurrency is 1001: use an integer from 1 to 1000/);
+  await assert.rejects(client.produce("t", { key: "k" }), /has no value/);
+  await assert.rejects(client.produce("t", { value: Infinity }), /"value" is Infinity/);
+  await assert.rejects(client.produce("../t", { value: 1 }), /invalid topic name/);
+});
