@@ -128,11 +128,9 @@ class QueueFailoverTest {
 
     private void createQueue() throws Exception {
         cluster.createTopic(TOPIC, 1);
-        try (var admin = cluster.admin()) {
-            var topic = new NewTopic(DEAD_LETTERS, 1, (short) 3);
-            topic.configs(Map.of("errors.deadletterqueue.group.enable", "true"));
-            admin.createTopics(List.of(topic)).all().get();
-        }
+        var topic = new NewTopic(DEAD_LETTERS, 1, (short) 3);
+        topic.configs(Map.of("errors.deadletterqueue.group.enable", "true"));
+        cluster.admin().createTopics(List.of(topic)).all().get();
         String settings =
                 "{\"configs\":{\"share.record.lock.duration.ms\":15000,\"errors.deadletterqueue.topic.name\":\"%s\"}}"
                         .formatted(DEAD_LETTERS);
