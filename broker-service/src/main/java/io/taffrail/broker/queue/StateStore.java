@@ -4,6 +4,7 @@ import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -36,12 +37,21 @@ public final class StateStore {
     CompletableFuture<QueueStateResult> send(
             QueueKey key, boolean isLoad, int leaderEpoch, byte[] state) {
         boolean isShared = key.partition() == QueueKey.WHOLE_TOPIC;
+        MetadataImage image = ports.image().get();
+        PartitionImage source = image.partition(key.topicId(), key.partition());
+        // A load with newer metadata takes over the state, so a deposed leader must not send one.
+        if (isLoad && source != null && source.leaderEpoch() != leaderEpoch) {
+            return CompletableFuture.completedFuture(
+                    QueueStateResult.failed(
+                            Rejection.FENCED_LEADER_EPOCH, "the leader epoch has changed"));
+        }
         var change =
                 new QueueStateChange(
                         key,
                         isLoad,
                         isShared ? 0 : leaderEpoch,
                         isShared ? 0 : sequence.incrementAndGet(),
+                        image.recovery().times().lastMs(),
                         state);
         PartitionImage owner = partitionOf(key);
         if (owner == null) {

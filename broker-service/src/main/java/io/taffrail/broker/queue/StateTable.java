@@ -47,7 +47,8 @@ final class StateTable {
      * @param metadataIndex of an image that has the entry's topic
      */
     @SuppressWarnings("ArrayRecordComponent")
-    private record Entry(int leaderEpoch, long sequence, long metadataIndex, byte[] state) {}
+    private record Entry(
+            int leaderEpoch, long sequence, long metadataMs, long metadataIndex, byte[] state) {}
 
     final Partition partition;
     private final int leaderEpoch;
@@ -104,6 +105,7 @@ final class StateTable {
                                 : new Entry(
                                         change.leaderEpoch(),
                                         change.sequence(),
+                                        change.metadataMs(),
                                         image.appliedIndex(),
                                         state));
             }
@@ -117,12 +119,19 @@ final class StateTable {
             return !change.isLoad() && change.state().length > 0;
         }
         return change.isLoad()
-                ? change.leaderEpoch() < stored.leaderEpoch
+                ? change.leaderEpoch() < stored.leaderEpoch && !takesOver(change, stored)
                 : change.leaderEpoch() != stored.leaderEpoch;
     }
 
     private static boolean isNewer(QueueStateChange change, Entry stored) {
-        return change.leaderEpoch() > stored.leaderEpoch || change.sequence() >= stored.sequence;
+        return change.leaderEpoch() > stored.leaderEpoch
+                || change.sequence() >= stored.sequence
+                || takesOver(change, stored);
+    }
+
+    /** After the controller is restored from a backup, leader epochs repeat, but times do not. */
+    private static boolean takesOver(QueueStateChange change, Entry stored) {
+        return change.isLoad() && change.metadataMs() > stored.metadataMs;
     }
 
     private void put(QueueKey key, @Nullable Entry entry) {
@@ -141,7 +150,7 @@ final class StateTable {
         key.write(keyBytes);
         var value = new FieldWriter();
         if (entry != null) {
-            LongStream.of(entry.leaderEpoch, entry.sequence, entry.metadataIndex)
+            LongStream.of(entry.leaderEpoch, entry.sequence, entry.metadataMs, entry.metadataIndex)
                     .forEach(value::number);
             value.bytes(entry.state);
         }
@@ -212,7 +221,10 @@ final class StateTable {
         var in = value == null ? null : new FieldReader(value);
         put(
                 QueueKey.read(new FieldReader(key)),
-                in == null ? null : new Entry(in.integer(), in.number(), in.number(), in.bytes()));
+                in == null
+                        ? null
+                        : new Entry(
+                                in.integer(), in.number(), in.number(), in.number(), in.bytes()));
     }
 
     void removeDeletedTopics() {

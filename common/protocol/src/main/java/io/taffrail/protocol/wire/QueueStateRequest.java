@@ -30,6 +30,7 @@ public final class QueueStateRequest extends FieldMessage {
         out.bool(change().isLoad());
         out.number(change().leaderEpoch());
         out.number(change().sequence());
+        out.number(change().metadataMs());
         out.bytes(change().state());
     }
 
@@ -37,7 +38,12 @@ public final class QueueStateRequest extends FieldMessage {
     void read(FieldReader in) {
         change =
                 new QueueStateChange(
-                        QueueKey.read(in), in.bool(), in.integer(), in.number(), in.bytes());
+                        QueueKey.read(in),
+                        in.bool(),
+                        in.integer(),
+                        in.number(),
+                        in.number(),
+                        in.bytes());
     }
 
     @Override

@@ -13,7 +13,7 @@ class QueueStateMessagesTest {
     void aChangeAndItsErrorSurviveTheWire() {
         var change =
                 new QueueStateChange(
-                        new QueueKey("g", new UUID(1, 2), 3), true, 4, 5, new byte[] {6});
+                        new QueueKey("g", new UUID(1, 2), 3), true, 4, 5, 7, new byte[] {6});
         var request = new QueueStateRequest();
         request.read(
                 MessageUtil.toByteBufferAccessor(new QueueStateRequest(change), (short) 0),
