@@ -62,6 +62,18 @@ final class BatchCursor {
         return true;
     }
 
+    /** False if retention or compaction has removed it. */
+    boolean hasRecord(long offset) throws IOException {
+        if (!moveTo(offset) || header.recordCount() == 0) {
+            return false;
+        }
+        boolean[] isFound = {header.recordCount() > header.lastOffsetDelta()};
+        if (!isFound[0]) {
+            forEachRecord(record -> isFound[0] |= record.offset() == offset);
+        }
+        return isFound[0];
+    }
+
     private void readHeader(long at, int aheadBytes) throws IOException {
         if (at < windowAt || at + BatchHeader.SIZE_BYTES > windowAt + window.limit()) {
             window =

@@ -6,6 +6,7 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.BatchWriter;
@@ -14,6 +15,7 @@ import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.DeadLetter;
 import io.taffrail.protocol.records.RecordHeader;
 import io.taffrail.protocol.wire.QueueKey;
+import io.taffrail.protocol.wire.QueueResult;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -195,6 +197,21 @@ final class DeadLetters {
                         letter.deliveries(),
                         letter.reason() + note)
                 .headers();
+    }
+
+    /** Makes the source record of a dead letter available again. */
+    QueueResult redrive(long offset) {
+        LogView log = queue.view().log();
+        try {
+            return new BatchCursor(log, log.endOffset()).hasRecord(offset)
+                    ? queue.state().redrive(offset, queue.hasMemory())
+                    : QueueResult.failed(
+                            Rejection.OFFSET_OUT_OF_RANGE,
+                            "offset %d of %s was deleted: produce the dead letter's copy instead"
+                                    .formatted(offset, queue.partition.id()));
+        } catch (IOException e) {
+            return QueueResult.failed(queue.onUnreadable(e));
+        }
     }
 
     private void finish(List<Archiving> done, boolean isWritten) {

@@ -28,35 +28,32 @@ import org.jspecify.annotations.Nullable;
  */
 final class Queue {
 
-    private static final int QUEUE_BYTES = 2048;
-    private static final int RECORD_BYTES = 320;
-
-    /** What a queue can track even without memory, so that every queue makes progress. */
-    private static final int RECORDS_MIN = 64;
-
     private static final long TIMER_MS_MAX = 1_000;
 
     final QueueKey key;
     final Partition partition;
+    final DeadLetters deadLetters;
 
     private final Queues queues;
     private final QueuePorts ports;
     private final int leaderEpoch;
     private final QueueWrites writes;
-    private final DeadLetters deadLetters;
+    private final QueueMemory memory;
     private final EarliestTimer timer;
     private final QueueGauge gauge = new QueueGauge();
     private final DeliveryDelay delay = new DeliveryDelay();
     private final Deque<QueueFetch> waiting = new ArrayDeque<>();
+    private final Deque<Runnable> afterScan = new ArrayDeque<>();
     private final LinkedHashMap<String, Long> lastFetchMs = new LinkedHashMap<>();
     private final Runnable wake = this::wake;
     private SharePartition state;
     private PartitionView view;
     private Totals counted;
 
-    private long chargedBytes;
     private int purgeAt;
     private boolean isWatching;
+    private boolean isScanning;
+    private boolean isReordering;
     private boolean isDeleted;
     private boolean isClosed;
 
@@ -71,6 +68,7 @@ final class Queue {
         this.view = view;
         this.leaderEpoch = view.leaderEpoch();
         this.writes = new QueueWrites(partition.loop(), ports, this::write, this::onWritten);
+        this.memory = new QueueMemory(ports.memory(), key);
         this.deadLetters = new DeadLetters(queues, this);
         this.timer = new EarliestTimer(partition.loop(), this::step);
         this.state = restored(stored);
@@ -111,15 +109,16 @@ final class Queue {
     boolean refresh() {
         PartitionView now = partition.view();
         QueueSettings settings = queues.settings(key.group());
+        isReordering = settings.isOrdered() != state.settings().isOrdered();
         if (isClosed
                 || now == null
                 || !QueueLoad.leads(now, leaderEpoch)
-                || (settings.isOrdered() != state.settings().isOrdered() && writes.isIdle())) {
+                || (isReordering && writes.isIdle())) {
             close();
             return false;
         }
         view = now;
-        if (settings.isOrdered() == state.settings().isOrdered()) {
+        if (!isReordering) {
             state.configure(settings);
         }
         state.expire(ports.stopwatchMs());
@@ -141,12 +140,16 @@ final class Queue {
         if (!refresh()) {
             return;
         }
+        isScanning = false;
         while (!waiting.isEmpty() && serve(waiting.element())) {
             waiting.remove();
         }
+        while (!isScanning && !afterScan.isEmpty()) {
+            afterScan.remove().run();
+        }
         deadLetters.advance();
         noteChange();
-        charge(QUEUE_BYTES + key.group().length() + (long) RECORD_BYTES * state.tracked());
+        memory.charge(state);
         // Published views come from this loop, so none is missed between the scan and here.
         if (!isWatching && !waiting.isEmpty()) {
             isWatching = true;
@@ -174,16 +177,18 @@ final class Queue {
         }
     }
 
-    private void charge(long bytes) {
-        ports.memory().add(bytes - chargedBytes);
-        chargedBytes = bytes;
+    boolean hasMemory() {
+        return memory.affordable(state) > 0;
     }
 
-    private int affordable() {
-        return Math.clamp(
-                ports.memory().freeBytes() / RECORD_BYTES,
-                Math.max(0, RECORDS_MIN - state.tracked()),
-                Integer.MAX_VALUE);
+    QueueScan scan() {
+        return new QueueScan(
+                state,
+                view,
+                delay,
+                memory.affordable(state),
+                ports.stopwatchMs(),
+                ports.clock().nowMs());
     }
 
     void whenStored(Consumer<@Nullable Rejected> done) {
@@ -213,7 +218,10 @@ final class Queue {
         }
     }
 
-    void fetch(QueueFetch fetch) {
+    /**
+     * @param visited runs when the fetch is served, or the log has no record for it
+     */
+    void fetch(QueueFetch fetch, Runnable visited) {
         long nowMs = ports.stopwatchMs();
         if (fetch.isOfMember) {
             lastFetchMs.putLast(fetch.demand.holder(), nowMs);
@@ -231,6 +239,7 @@ final class Queue {
             fetch.fail(key, failure);
         }
         waiting.add(fetch);
+        afterScan.add(visited);
         step();
     }
 
@@ -240,19 +249,13 @@ final class Queue {
         if (demand == null) {
             return true;
         }
-        if (!state.canAcquire() || writes.failure() != null) {
+        // A change of the ordering reloads the queue once its writes are done.
+        if (isReordering || !state.canAcquire() || writes.failure() != null) {
             return false;
         }
         int members = Math.max(1, lastFetchMs.size());
         QueueSettings settings = state.settings();
-        var scan =
-                new QueueScan(
-                        state,
-                        view,
-                        delay,
-                        affordable(),
-                        ports.stopwatchMs(),
-                        ports.clock().nowMs());
+        QueueScan scan = scan();
         Delivery delivery = null;
         try {
             if (scan.prepare(
@@ -268,24 +271,28 @@ final class Queue {
                 scan.collect(delivery, demand.bytesMax(), demand.equals(fetch.demand));
             }
         } catch (IOException e) {
-            partition.onUnreadable(e);
+            Rejected error = onUnreadable(e);
             if (delivery == null || delivery.regions().isEmpty()) {
-                fetch.fail(
-                        key,
-                        new Rejected(
-                                Rejection.KAFKA_STORAGE_ERROR,
-                                partition.id() + " cannot be read: " + e.getMessage()));
+                fetch.fail(key, error);
                 return true;
             }
         }
         if (delivery == null || delivery.regions().isEmpty()) {
             if (scan.isInterrupted()) {
+                isScanning = true;
                 timer.at(ports.stopwatchMs(), ports.stopwatchMs());
             }
             return !demand.equals(fetch.demand);
         }
         deliver(fetch, demand, delivery);
         return true;
+    }
+
+    Rejected onUnreadable(IOException e) {
+        partition.onUnreadable(e);
+        return new Rejected(
+                Rejection.KAFKA_STORAGE_ERROR,
+                partition.id() + " cannot be read: " + e.getMessage());
     }
 
     private void deliver(QueueFetch fetch, Demand demand, Delivery delivery) {
@@ -330,15 +337,6 @@ final class Queue {
         state.releaseAll(holder, ports.stopwatchMs());
     }
 
-    QueueResult redrive(long offset) {
-        return offset < view.log().logStartOffset()
-                ? QueueResult.failed(
-                        Rejection.OFFSET_OUT_OF_RANGE,
-                        "offset %d of %s was deleted: produce the dead letter's copy instead"
-                                .formatted(offset, partition.id()))
-                : state.redrive(offset, affordable() > 0);
-    }
-
     QueueResult reset(long offset) {
         if (offset < 0 || offset > view.highWatermark()) {
             return QueueResult.failed(
@@ -371,11 +369,12 @@ final class Queue {
             isClosed = true;
             queues.open.remove(key, this);
             partition.pendingFetches().remove(wake);
-            charge(0);
+            memory.release();
             Rejected reason = QueueLoad.notLeading(partition);
             writes.close(reason);
             waiting.forEach(fetch -> fetch.fail(key, reason));
             waiting.clear();
+            afterScan.forEach(Runnable::run);
         }
     }
 

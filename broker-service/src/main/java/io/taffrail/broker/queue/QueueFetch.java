@@ -31,6 +31,7 @@ public final class QueueFetch {
     private int loading;
     private int unconfirmed;
     private boolean hasVisitedAll;
+    private boolean hasLastAttempt;
     private boolean isExpired;
     private boolean isClosed;
 
@@ -58,10 +59,7 @@ public final class QueueFetch {
                     queues.submit(
                             key,
                             isOfMember ? Creation.LATEST : Creation.NONE,
-                            queue -> {
-                                queue.fetch(this);
-                                visited.run();
-                            },
+                            queue -> queue.fetch(this, visited),
                             error -> {
                                 fail(key, error);
                                 visited.run();
@@ -82,6 +80,7 @@ public final class QueueFetch {
     /** What is still wanted, or null. */
     synchronized @Nullable Demand remaining() {
         if (isClosed
+                || hasLastAttempt
                 || (records > 0
                         && (records >= demand.recordsMax() || bytes >= demand.bytesMax()))) {
             return null;
@@ -102,9 +101,11 @@ public final class QueueFetch {
      * @param basis what {@link #remaining} returned before the records were acquired
      */
     synchronized boolean offer(Demand basis, Delivery delivery) {
-        if (!basis.equals(remaining())) {
+        // A last attempt is sent alone, so that another partition's poison record cannot fail it.
+        if (!basis.equals(remaining()) || (records > 0 && delivery.acquired().isLastAttempt())) {
             return false;
         }
+        hasLastAttempt = delivery.acquired().isLastAttempt();
         records += delivery.acquired().records();
         bytes += delivery.sizeBytes();
         unconfirmed++;

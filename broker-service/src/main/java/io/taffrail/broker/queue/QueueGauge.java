@@ -20,6 +20,8 @@ final class QueueGauge {
         long dueEnd = endOffset;
         try {
             if (oldestOffset != state.startOffset() || oldestMs < 0) {
+                // Otherwise a transaction marker would count as the oldest record.
+                queue.scan().skipEmptyBatches();
                 var cursor = new BatchCursor(view.log(), endOffset);
                 oldestOffset = state.startOffset();
                 oldestMs =

@@ -30,11 +30,16 @@ final class QueueLoad {
     private final Queues queues;
     private final QueueKey key;
     private final Partition partition;
-    private final long deadlineMs;
     private final List<Waiting> waiting = new ArrayList<>();
     private Creation creation = Creation.NONE;
     private int leaderEpoch = -1;
     private long latest;
+    private long deadlineMs;
+
+    /** Set after a timeout. The load continues for as long as requests keep arriving. */
+    private @Nullable Rejected failure;
+
+    private boolean isWanted;
 
     QueueLoad(Queues queues, QueueKey key, Partition partition) {
         this.queues = queues;
@@ -47,7 +52,13 @@ final class QueueLoad {
 
     void add(Creation wanted, Consumer<Queue> task, Consumer<Rejected> failed) {
         creation = creation == Creation.NONE ? wanted : creation;
-        waiting.add(new Waiting(task, failed));
+        // A gateway holds memory while it waits. Kafka's consumer would retry without a backoff.
+        if (failure != null && wanted != Creation.LATEST) {
+            isWanted = true;
+            failed.accept(failure);
+        } else {
+            waiting.add(new Waiting(task, failed));
+        }
     }
 
     /** Null, after failing the load, if this broker no longer leads. */
@@ -163,11 +174,19 @@ final class QueueLoad {
     }
 
     private void retry(String why) {
-        if (queues.ports.stopwatchMs() < deadlineMs) {
-            partition.loop().schedule(QueueWrites.RETRY_MS, this::attempt);
-        } else {
-            fail(unavailable(why));
+        if (queues.ports.stopwatchMs() >= deadlineMs) {
+            Rejected error = unavailable(why);
+            if (waiting.isEmpty() && !isWanted) {
+                fail(error);
+                return;
+            }
+            failure = error;
+            isWanted = false;
+            deadlineMs = queues.ports.stopwatchMs() + TIMEOUT_MS;
+            waiting.forEach(each -> each.failed.accept(error));
+            waiting.clear();
         }
+        partition.loop().schedule(QueueWrites.RETRY_MS, this::attempt);
     }
 
     private Rejected unavailable(String why) {
@@ -179,6 +198,7 @@ final class QueueLoad {
 
     /** Waits for the lease of an earlier leader to end. */
     private void takeOver(byte[] state) {
+        failure = null;
         partition
                 .loop()
                 .schedule(

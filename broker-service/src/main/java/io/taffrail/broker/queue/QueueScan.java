@@ -78,6 +78,14 @@ final class QueueScan {
         return state.ready() > 0 && state.firstUnknownKey() == SharePartition.NONE;
     }
 
+    /** Advances the frontier over markers, gaps and aborted records. */
+    void skipEmptyBatches() throws IOException {
+        while (!isInterrupted() && cursor.moveTo(state.frontier()) && hasNothingToDeliver()) {
+            workBytes += HEADER_WORK_BYTES;
+            state.skip(state.frontier(), batch.lastOffset());
+        }
+    }
+
     /** Fills the delivery. Even after an exception, it lists all that was locked. */
     void collect(Delivery delivery, int bytesMax, boolean needsOneBatch) throws IOException {
         long next = 0;
@@ -147,9 +155,9 @@ final class QueueScan {
                 && state.firstUnknownKey() == SharePartition.NONE) {
             return;
         }
-        workBytes += batch.sizeInBytes();
         long[] expected = {batch.baseOffset()};
         cursor.forEachRecord(record -> {
+            workBytes += record.recordBytes();
             skipGap(expected[0], record.offset());
             expected[0] = record.offset() + 1;
             if (state.isKeyUnknown(record.offset())) {

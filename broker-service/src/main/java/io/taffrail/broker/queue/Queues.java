@@ -11,6 +11,7 @@ import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
+import io.taffrail.protocol.records.DeadLetter;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueCommand.Item;
@@ -211,7 +212,8 @@ public final class Queues {
             case CREATE -> change(key, Creation.EARLIEST, _ -> QueueResult.DONE);
             case RESET -> change(key, Creation.EARLIEST, queue -> queue.reset(item.offset()));
             case DELETE -> delete(key);
-            case REDRIVE -> change(key, Creation.NONE, queue -> queue.redrive(item.offset()));
+            case REDRIVE ->
+                    change(key, Creation.NONE, queue -> queue.deadLetters.redrive(item.offset()));
             case ACCEPT, RELEASE, RETURN, REJECT, RENEW -> {
                 var asked =
                         new Acknowledgement(
@@ -276,7 +278,7 @@ public final class Queues {
         List<Status> all = new ArrayList<>();
         open.forEach((key, queue) -> {
             QueueCounts counts = queue.published();
-            if (counts != null) {
+            if (counts != null && !DeadLetter.isRedriveGroup(key.group())) {
                 all.add(new Status(key.group(), queue.partition.id(), counts));
             }
         });

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,14 +37,18 @@ import org.springframework.context.ApplicationContext;
 class WorkQueueTest {
 
     private static WorkQueue of(String topic, String group) throws Exception {
+        return of(Node.shared(), topic, group);
+    }
+
+    static WorkQueue of(Standalone node, String topic, String group) throws Exception {
         var context = Standalone.class.getDeclaredField("context");
         context.setAccessible(true);
-        return ((ApplicationContext) context.get(Node.shared()))
+        return ((ApplicationContext) context.get(node))
                 .getBean(WorkQueue.Directory.class)
                 .of(topic, group, Access.toEverything(new Caller(Principal.node(""), "")));
     }
 
-    private static <T> T value(CompletableFuture<Answer<T>> answer) {
+    static <T> T value(CompletableFuture<Answer<T>> answer) {
         return answer.join()
                 .fold(
                         Function.identity(),
@@ -64,7 +69,7 @@ class WorkQueueTest {
         return value(queue.settle(List.of(job.receipt()), action, millis, "bad input")).getFirst();
     }
 
-    private static QueueCounts counts(WorkQueue queue) {
+    static QueueCounts counts(WorkQueue queue) {
         return value(queue.counts()).getFirst().counts();
     }
 
@@ -163,6 +168,88 @@ class WorkQueueTest {
             assertThat(receive(queue, 5, BY_SETTING, 0))
                     .extracting(Job::deliveryCount)
                     .containsExactly(1);
+
+            value(queue.delete());
+            value(queue.create());
+            assertThat(value(queue.redrive(10)).examined()).isZero();
+        }
+    }
+
+    @Test
+    void lastAttemptsOfSeveralPartitionsAreDeliveredOneAtATime() throws Exception {
+        try (var fixture =
+                new QueueFixture(Node.shared(), "last-attempts")
+                        .create(3)
+                        .set("share.delivery.count.limit=2")) {
+            fixture.produce(12, 12);
+            WorkQueue queue = of("last-attempts", "last-attempts");
+            value(queue.create());
+            List<Job> jobs = receive(queue, 100, BY_SETTING, 0);
+            assertThat(jobs).hasSize(12).extracting(Job::partition).contains(0, 1, 2);
+            jobs.forEach(job -> settle(queue, job, Action.RELEASE, 0));
+
+            for (int i = 0; i < 12; i++) {
+                assertThat(receive(queue, 100, BY_SETTING, 0))
+                        .extracting(Job::deliveryCount)
+                        .containsExactly(2);
+            }
+        }
+    }
+
+    @Test
+    void queuesThatArePolledInTurnReadAllPartitions() throws Exception {
+        try (var fixture = new QueueFixture(Node.shared(), "in-turn").create(2)) {
+            fixture.produce(400, 400);
+            List<WorkQueue> queues = List.of(of("in-turn", "turn-a"), of("in-turn", "turn-b"));
+            queues.forEach(queue -> value(queue.create()));
+            List<Job> ofFirst = new ArrayList<>();
+            for (int i = 0; i < 40; i++) {
+                ofFirst.addAll(receive(queues.getFirst(), 1, BY_SETTING, 0));
+                receive(queues.getLast(), 1, BY_SETTING, 0);
+            }
+            assertThat(ofFirst).extracting(Job::partition).contains(0, 1);
+        }
+    }
+
+    @Test
+    void aTransactionMarkerIsNotTheOldestRecord() throws Exception {
+        try (var fixture = new QueueFixture(Node.shared(), "markers").create(1);
+                var producer = fixture.producer(Map.of("transactional.id", "markers"))) {
+            producer.initTransactions();
+            for (int i = 0; i < 2; i++) {
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>("markers", "job"));
+                producer.commitTransaction();
+            }
+            WorkQueue queue = of("markers", "markers");
+            settle(queue, receive(queue, 1, BY_SETTING, 0).getFirst(), Action.ACCEPT, BY_SETTING);
+            assertThat(counts(queue).oldestTimestampMs()).isPositive();
+
+            settle(queue, receive(queue, 1, BY_SETTING, 0).getFirst(), Action.ACCEPT, BY_SETTING);
+            await().until(() -> counts(queue).startOffset() == 4);
+            assertThat(counts(queue).lag()).isZero();
+        }
+    }
+
+    @Test
+    void aReceiveFindsARecordBehindMegabytesOfBlockedOnes() throws Exception {
+        try (var fixture =
+                        new QueueFixture(Node.shared(), "long-scan")
+                                .create(1)
+                                .set("share.ordering=key");
+                var producer = fixture.producer(Map.of("compression.type", "lz4"))) {
+            for (int i = 0; i < 30; i++) {
+                producer.send(new ProducerRecord<>("long-scan", "hot", "x".repeat(900_000))).get();
+            }
+            producer.send(new ProducerRecord<>("long-scan", "other", "")).get();
+            WorkQueue queue = of("long-scan", "long-scan");
+
+            assertThat(receive(queue, 1, BY_SETTING, 0))
+                    .extracting(Job::offset)
+                    .containsExactly(0L);
+            assertThat(receive(queue, 1, BY_SETTING, 0))
+                    .extracting(Job::offset)
+                    .containsExactly(30L);
         }
     }
 }

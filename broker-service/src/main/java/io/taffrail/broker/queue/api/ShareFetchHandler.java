@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.ShareFetchRequestData;
@@ -55,7 +55,6 @@ final class ShareFetchHandler implements ApiHandler {
     private final int nodeId;
     private final Queues queues;
     private final ShareSessions sessions;
-    private final AtomicInteger rotation = new AtomicInteger();
 
     ShareFetchHandler(int nodeId, Queues queues, ShareSessions sessions) {
         this.nodeId = nodeId;
@@ -199,7 +198,9 @@ final class ShareFetchHandler implements ApiHandler {
             Rejected denial = ShareAcknowledgements.denial(exchange, queues, key);
             return denial != null && denied.add(new QueueFetch.Result(key, null, denial));
         });
-        Collections.rotate(keys, rotation.getAndIncrement());
+        // With a shared counter, queues that are polled in turn would each keep their first
+        // partition.
+        Collections.rotate(keys, ThreadLocalRandom.current().nextInt());
         var fetch = new QueueFetch(queues, demand, isOfMember);
         int waitMs =
                 Math.min(

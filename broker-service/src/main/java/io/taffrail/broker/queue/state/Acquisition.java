@@ -16,6 +16,7 @@ public final class Acquisition {
     private final int wanted;
     private int limit;
     private int records;
+    private boolean isLastAttempt;
 
     /**
      * @param limit up to which {@code wanted} may be exceeded to finish a batch
@@ -40,6 +41,7 @@ public final class Acquisition {
             return 0;
         }
         records += count;
+        isLastAttempt = attempt >= deliveryLimit;
         boolean continues =
                 !ranges.isEmpty()
                         && ranges.getLast().last + 1 == run.first
@@ -59,6 +61,11 @@ public final class Acquisition {
 
     public List<Range> ranges() {
         return ranges;
+    }
+
+    /** Whether its only record is exhausted if this delivery fails. */
+    public boolean isLastAttempt() {
+        return isLastAttempt;
     }
 
     public int records() {

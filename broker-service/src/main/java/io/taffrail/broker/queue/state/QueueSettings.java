@@ -50,11 +50,14 @@ public record QueueSettings(
                 Boolean.parseBoolean(value.apply(ShareConfigs.DEAD_LETTER_COPY)));
     }
 
-    /** The wait after that many deliveries. The offset adds up to a fifth as jitter. */
+    /**
+     * The wait after that many deliveries. The offset adds up to a fifth as jitter, which is the
+     * same for 64 consecutive records, so that they are stored as one run.
+     */
     long retryDelayMs(int deliveries, long offset) {
         long limitMs = Math.max(backoffMs, backoffMaxMs);
         long waitMs = new Backoff(backoffMs, limitMs).delayMs(deliveries);
-        long jitter = (offset * 0x9E3779B97F4A7C15L) >>> 54;
+        long jitter = (offset / 64 * 0x9E3779B97F4A7C15L) >>> 54;
         return Math.min(limitMs, waitMs + waitMs * jitter / (5 * 1024));
     }
 }

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** The unfinished records of a share-partition, with an index for each way to find them. */
 final class Runs {
 
+    /** Adjacent records whose delays differ by no more are stored with the longest of them. */
+    private static final long DELAY_TOLERANCE_MS = 1_000;
+
     final TreeMap<Long, Run> all = new TreeMap<>();
     final TreeMap<Long, Run> ready = new TreeMap<>();
     final TreeMap<Long, Run> archiving = new TreeMap<>();
@@ -149,20 +152,31 @@ final class Runs {
     /** A delivery in flight is not counted, so a leader change never exhausts a record. */
     List<Unfinished> unfinished(long nowMs) {
         List<Unfinished> all = new ArrayList<>();
+        long shortestMs = 0;
         for (Run run : this.all.values()) {
             int deliveries = run.state == State.ACQUIRED ? run.deliveries - 1 : run.deliveries;
             long delayMs = run.state == State.DELAYED ? Math.max(0, run.wakeMs - nowMs) : 0;
             boolean isArchiving = run.state == State.ARCHIVING;
             Unfinished before = all.isEmpty() ? null : all.getLast();
+            long longestMs = before == null ? delayMs : Math.max(before.delayMs(), delayMs);
+            shortestMs = Math.min(shortestMs, delayMs);
             boolean continues =
                     before != null
                             && before.last() + 1 == run.first
                             && before.deliveries() == deliveries
-                            && before.delayMs() == delayMs
+                            && longestMs - shortestMs <= (shortestMs == 0 ? 0 : DELAY_TOLERANCE_MS)
                             && !before.isArchiving()
                             && !isArchiving;
             long first = continues ? all.removeLast().first() : run.first;
-            all.add(new Unfinished(first, run.last, deliveries, delayMs, isArchiving, run.reason));
+            shortestMs = continues ? shortestMs : delayMs;
+            all.add(
+                    new Unfinished(
+                            first,
+                            run.last,
+                            deliveries,
+                            continues ? longestMs : delayMs,
+                            isArchiving,
+                            run.reason));
         }
         return all;
     }

@@ -117,6 +117,31 @@ class SharePartitionTest {
     }
 
     @Test
+    void tenThousandRetriesAreStoredCompactlyAndNoneIsDueEarly() {
+        var settings =
+                new QueueSettings(
+                        1_000, 5, 10_000, 0, null, false, true, 200_000, 300_000, 0, false, false,
+                        "", false);
+        state.configure(settings);
+        state.admit(10_000);
+        fetch(state, "a", 10_000, 1);
+        for (int offset = 0; offset < 10_000; offset++) {
+            state.settle("a", new Acknowledgement(offset, offset, Type.RELEASE), offset / 20);
+        }
+        Snapshot stored = state.snapshot(LOG, 500, 0);
+        assertThat(stored.toBytes()).hasSizeLessThan(2_000);
+
+        SharePartition reloaded = restored(stored, LOG, settings);
+        for (long nowMs = 199_000; nowMs < 243_000; nowMs += 1_000) {
+            reloaded.expire(nowMs - 500);
+            assertThat(reloaded.ready()).isGreaterThanOrEqualTo(state.ready());
+            state.expire(nowMs);
+            assertThat(reloaded.ready()).isLessThanOrEqualTo(state.ready());
+        }
+        assertThat(reloaded.ready()).isEqualTo(10_000);
+    }
+
+    @Test
     void recordsThatReplaceTruncatedOnesAreNotFinished() {
         state.admit(20);
         fetch(state, "a", 20, 1);

@@ -20,6 +20,17 @@ public record DeadLetter(
 
     public static final String PREFIX = "__dlq.errors.";
 
+    private static final String REDRIVE_GROUP_PREFIX = "taffrail-redrive:";
+
+    /** Its progress in the dead-letter topic records which of the queue's letters were redriven. */
+    public static String redriveGroup(String topic, String group) {
+        return REDRIVE_GROUP_PREFIX + topic + ":" + group;
+    }
+
+    public static boolean isRedriveGroup(String group) {
+        return group.startsWith(REDRIVE_GROUP_PREFIX);
+    }
+
     public List<RecordHeader> headers() {
         return List.of(
                 header("topic", topic),

@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData.FetchPartition;
@@ -57,7 +57,6 @@ final class QueueFetches {
     private final NodeRequests requests;
     private final Leaders leaders;
     private final SecureRandom tokens = new SecureRandom();
-    private final AtomicInteger rotation = new AtomicInteger();
     private final Map<QueueId, LinkedHashSet<CompletableFuture<Boolean>>> lines = new HashMap<>();
     private final Map<Watch, Integer> watchLanes = new HashMap<>();
 
@@ -87,7 +86,7 @@ final class QueueFetches {
     CompletableFuture<Answer<Received>> acquire(Wish wish, Runnable onMissing) {
         List<Rejected> errors = new CopyOnWriteArrayList<>();
         var order = new ArrayList<>(byLeader(wish.topic, errors).entrySet());
-        Collections.rotate(order, rotation.getAndIncrement());
+        Collections.rotate(order, ThreadLocalRandom.current().nextInt());
         var result = CompletableFuture.completedFuture(Received.NOTHING);
         for (var leader : order) {
             result =

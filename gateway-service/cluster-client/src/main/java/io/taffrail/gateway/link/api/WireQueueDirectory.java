@@ -7,6 +7,7 @@ import io.taffrail.gateway.link.WorkQueue.Listed;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.protocol.records.DeadLetter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +41,8 @@ record WireQueueDirectory(NodeRequests requests, QueueFetches fetches)
         CompletableFuture<Answer<List<Listed>>> all =
                 CompletableFuture.completedFuture(Answer.of(List.of()));
         for (GroupDirectory.Listed group : groups) {
-            if (user.allows(Operation.DESCRIBE, ResourceKind.GROUP, group.group())) {
+            if (!DeadLetter.isRedriveGroup(group.group())
+                    && user.allows(Operation.DESCRIBE, ResourceKind.GROUP, group.group())) {
                 all = all.thenCombine(queuesOf(group, user), WireQueueDirectory::merged);
             }
         }

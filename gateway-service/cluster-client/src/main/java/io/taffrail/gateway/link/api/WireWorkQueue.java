@@ -21,6 +21,7 @@ import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.protocol.api.TopicCreation;
+import io.taffrail.protocol.records.DeadLetter;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueCommand.Item;
@@ -185,16 +186,7 @@ final class WireWorkQueue implements WorkQueue {
                                                         response.responses()
                                                                 .getFirst()
                                                                 .errorMessage(),
-                                                        "group " + group)))
-                .thenCompose(deleted ->
-                        deleted.thenRequest(_ -> forgetRedrives().thenApply(_ -> deleted)));
-    }
-
-    /**
-     * If this fails, the next queue of that name only skips dead letters that were redriven before.
-     */
-    private CompletableFuture<?> forgetRedrives() {
-        return new WireGroupDirectory(requests).delete(redriveGroup());
+                                                        "group " + group)));
     }
 
     @Override
@@ -291,11 +283,6 @@ final class WireWorkQueue implements WorkQueue {
                 });
     }
 
-    /** Its progress in the dead-letter topic records which letters were redriven. */
-    private String redriveGroup() {
-        return "taffrail-redrive:" + topicName + ":" + group;
-    }
-
     @Override
     public CompletableFuture<Answer<Redriven>> redrive(int lettersMax) {
         return topic(Operation.READ, Operation.READ)
@@ -317,7 +304,7 @@ final class WireWorkQueue implements WorkQueue {
                                     requests,
                                     fetches,
                                     name,
-                                    redriveGroup(),
+                                    DeadLetter.redriveGroup(topicName, group),
                                     Access.toEverything(user.caller()));
                     return letters.receive(lettersMax, REDRIVE_BYTES_MAX, QueueCommand.BY_SETTING)
                             .thenComposeAsync(

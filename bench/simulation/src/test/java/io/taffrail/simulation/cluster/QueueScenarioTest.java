@@ -1,0 +1,200 @@
+package io.taffrail.simulation.cluster;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.taffrail.broker.queue.QueueFetch;
+import io.taffrail.broker.queue.Queues;
+import io.taffrail.broker.queue.state.Demand;
+import io.taffrail.broker.queue.state.Snapshot;
+import io.taffrail.broker.storage.LeaderEpochs;
+import io.taffrail.controller.command.ControllerCommand.AlterConfigs;
+import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
+import io.taffrail.controller.command.ControllerCommand.CreateCluster;
+import io.taffrail.controller.command.ControllerCommand.CreateTopic;
+import io.taffrail.kernel.config.ShareConfigs;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.QueueStateTopic;
+import io.taffrail.protocol.wire.QueueCommand;
+import io.taffrail.protocol.wire.QueueCommand.Action;
+import io.taffrail.protocol.wire.QueueCommand.Item;
+import io.taffrail.protocol.wire.QueueKey;
+import io.taffrail.protocol.wire.QueueResult;
+import io.taffrail.protocol.wire.QueueStateChange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Scripted situations of one queue that the random faults do not produce. */
+class QueueScenarioTest {
+
+    private static final long MS = 1_000_000;
+    private static final String GROUP = "workers";
+    private static final long TOKEN = 7;
+
+    private final SimWorld world =
+            SimWorld.of(new Random(1), 3, new ClusterChecker(3, 1, 2), false);
+    private final SimQueues brokers = new SimQueues(world, _ -> {});
+    private QueueKey key;
+    private Queues leader;
+
+    @BeforeEach
+    void produce() {
+        world.controllers().propose(new CreateCluster(), _ -> {});
+        world.brokers().forEach(SimBroker::start);
+        pass(3_000 * MS);
+        create(ClusterChecker.TOPIC);
+        var producer = new SimProducer(world, 1, 0, true, true, new Random(2));
+        for (int i = 0; i < 100; i++) {
+            producer.write();
+            pass(20 * MS);
+        }
+        key = new QueueKey(GROUP, world.controllers().image().topic(ClusterChecker.TOPIC).id(), 0);
+        leader = leaderOf(ClusterChecker.TOPIC);
+    }
+
+    @Test
+    void onlyTheFirstRequestWaitsForAStateThatIsUnavailable() {
+        assertThat(await(send(Action.CREATE, -1, -1)).error().reason())
+                .isEqualTo(Rejection.OFFSET_NOT_AVAILABLE);
+
+        var second = send(Action.DESCRIBE, -1, -1);
+        pass(10 * MS);
+        assertThat(second).isDone();
+        assertThat(second.join().error().message()).contains(QueueStateTopic.NAME);
+
+        create(QueueStateTopic.NAME);
+        assertThat(await(send(Action.CREATE, -1, -1))).isEqualTo(QueueResult.DONE);
+    }
+
+    @Test
+    void aChangeOfTheOrderingAppliesAlthoughWritesNeverPause() {
+        create(QueueStateTopic.NAME);
+        await(send(Action.CREATE, -1, -1));
+        assertThat(work(500)).isPositive();
+
+        world.controllers()
+                .propose(
+                        new AlterConfigs(
+                                ConfigResource.group(GROUP),
+                                List.of(
+                                        new ConfigEdit(
+                                                ShareConfigs.ORDERING,
+                                                ConfigEdit.Operation.SET,
+                                                "key"),
+                                        new ConfigEdit(
+                                                ShareConfigs.PAUSED,
+                                                ConfigEdit.Operation.SET,
+                                                "true")),
+                                false),
+                        _ -> {});
+        work(2_000);
+
+        assertThat(work(500)).isZero();
+    }
+
+    /** The stored entry is from before the controller was restored from a backup. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void acknowledgementsAreStoredWhenLeaderEpochsRepeat(int epochsAhead) {
+        create(QueueStateTopic.NAME);
+        int epoch = partition(ClusterChecker.TOPIC).leaderEpoch() + epochsAhead;
+        load(epoch, Snapshot.startingAt(0, LeaderEpochs.EMPTY, 0).toBytes());
+
+        assertThat(await(fetch())).containsExactly(0L);
+        assertThat(await(send(Action.ACCEPT, 0, -1))).isEqualTo(QueueResult.DONE);
+
+        assertThat(Snapshot.of(load(epoch + 1, new byte[0])).totals().accepted()).isOne();
+    }
+
+    private byte[] load(int leaderEpoch, byte[] initial) {
+        var change = new QueueStateChange(key, true, leaderEpoch, 1_000_000, 0, initial);
+        var result = await(leaderOf(QueueStateTopic.NAME).store().serve(change));
+        assertThat(result.error()).isNull();
+        return result.state();
+    }
+
+    /** Takes and returns a record every 50 microseconds, and counts the deliveries. */
+    private int work(int rounds) {
+        List<Long> delivered = new ArrayList<>();
+        for (int i = 0; i < rounds; i++) {
+            fetch().thenAccept(offsets -> {
+                delivered.addAll(offsets);
+                offsets.forEach(offset -> send(Action.RETURN, offset, 1));
+            });
+            pass(MS / 20);
+        }
+        return delivered.size();
+    }
+
+    private CompletableFuture<List<Long>> fetch() {
+        var fetch =
+                new QueueFetch(
+                        leader, new Demand(QueueCommand.holder(TOKEN), 1, true, 1, -1), false);
+        var done = fetch.begin(List.of(key));
+        fetch.expire();
+        return done.thenApply(results ->
+                results.stream()
+                        .filter(each -> each.delivery() != null)
+                        .map(each -> each.delivery().acquired().ranges().getFirst().first())
+                        .toList());
+    }
+
+    private CompletableFuture<QueueResult> send(Action action, long offset, long millis) {
+        var items = List.of(new Item(0, offset, TOKEN));
+        return leader.execute(new QueueCommand(GROUP, key.topicId(), action, millis, null, items))
+                .thenApply(List::getFirst);
+    }
+
+    private void create(String topic) {
+        world.controllers()
+                .propose(
+                        new CreateTopic(
+                                topic,
+                                1,
+                                3,
+                                List.of(),
+                                Map.of("min.insync.replicas", "2", "segment.bytes", "1048576")),
+                        _ -> {});
+        pass(2_000 * MS);
+    }
+
+    private PartitionImage partition(String topic) {
+        return world.controllers().image().partition(topic, 0);
+    }
+
+    private Queues leaderOf(String topic) {
+        return await(
+                brokers.<Queues>call(
+                        200,
+                        new SimProcess(world.scheduler()),
+                        partition(topic).leader(),
+                        null,
+                        (_, queues) -> completedFuture(queues)));
+    }
+
+    private <T> T await(CompletableFuture<T> result) {
+        for (int i = 0; i < 10_000 && !result.isDone(); i++) {
+            pass(MS);
+        }
+        assertThat(result).isDone();
+        return result.join();
+    }
+
+    private void pass(long ns) {
+        boolean[] isOver = {false};
+        world.scheduler().after(ns, () -> isOver[0] = true);
+        while (!isOver[0]) {
+            world.scheduler().step();
+            world.checker().look(world.brokers());
+        }
+    }
+}
