@@ -309,6 +309,7 @@ class QueueApiTest {
         assertThat(command("list")).containsPattern("failing +g-failing +false +0 +0 +0 +0 +1 +-");
         assertThat(command("pause", "failing", "misspelled")).contains("has no queue misspelled");
         assertThat(command("redrive", "failing", "g-failing")).contains("redriven: 1");
+        assertThat(command("list")).doesNotContain("dlq.failing");
         assertThat(command("describe", "failing", "g-failing"))
                 .contains("ready: 1", "share.ordering: none");
         assertThat(fields(receive(queue, ""), "value")).containsExactly("7");
@@ -392,6 +393,35 @@ class QueueApiTest {
                 .containsExactly("2");
         call(204, "DELETE " + V3 + "/topics/credit", "");
         assertThat(worker.next("error").get("status").asInt()).isEqualTo(404);
+        worker.socket.abort();
+    }
+
+    @Test
+    void aRecordThatCrashesItsWorkerIsExhaustedAlone() {
+        String queue = topic("crash", "0", "1", "2");
+        call(201, "PUT " + queue, "{'configs':{'share.delivery.count.limit':2}}");
+        var first = new Frames(queue + "/ws");
+        assertThat(first.next("records").get("records")).hasSize(3);
+        first.socket.abort();
+
+        var second = new Frames(queue + "/ws");
+        assertThat(fields(second.next("records").get("records"), "value")).containsExactly("0");
+        second.send("{'type':'renew','receipts':[]}");
+        second.next("renewed");
+        awaitCount(queue, "in_flight", 1);
+        second.socket.abort();
+
+        awaitCount(queue, "discarded", 1);
+        awaitCount(queue, "ready", 2);
+    }
+
+    @Test
+    void aWorkerThatHangsSpendsOneAttemptAndLosesItsSubscription() {
+        String queue = topic("hung", "0");
+        var worker = new Frames(queue + "/ws?lock=100ms");
+
+        assertThat(worker.next("error").get("detail").asString()).contains("lock of 100 ms");
+        assertThat(fields(receive(queue, "wait=10s"), "delivery_count")).containsExactly("2");
         worker.socket.abort();
     }
 

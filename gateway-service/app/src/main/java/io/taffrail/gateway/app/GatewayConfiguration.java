@@ -6,6 +6,7 @@ import io.taffrail.gateway.api.GatewayListener;
 import io.taffrail.gateway.coordinator.ShardPorts;
 import io.taffrail.gateway.coordinator.api.CoordinatorHandlers;
 import io.taffrail.gateway.coordinator.api.GroupCoordinator;
+import io.taffrail.gateway.coordinator.api.QueueLoader;
 import io.taffrail.gateway.coordinator.api.TransactionCoordinator;
 import io.taffrail.gateway.idempotency.KeyShards;
 import io.taffrail.gateway.idempotency.api.KeyedWriteHandler;
@@ -201,6 +202,7 @@ public class GatewayConfiguration {
                         shardPorts("coordinators", properties, cluster),
                         properties.brokerProperties());
         cluster.listen(coordinator::follow);
+        cluster.listen(new QueueLoader(coordinator, cluster.queueLeaders())::follow);
         return coordinator;
     }
 

@@ -74,6 +74,7 @@ public final class GatewayNode implements AutoCloseable {
      * that is done, or after some seconds.
      */
     public void endStreams() {
+        streams.announceEnd();
         sockets.closeAll();
         pulls.close();
         streams.endAll(LEAVE_MS_MAX);

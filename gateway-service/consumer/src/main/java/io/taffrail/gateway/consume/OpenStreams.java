@@ -30,9 +30,18 @@ public final class OpenStreams {
         return left;
     }
 
+    /** Called before the gateway closes its sockets. Streams that begin later end at once. */
+    public void announceEnd() {
+        isEnding = true;
+    }
+
+    public boolean isEnding() {
+        return isEnding;
+    }
+
     /** Ends all, also those that begin later, and waits until they have left, or for that long. */
     public void endAll(long timeoutMs) {
-        isEnding = true;
+        announceEnd();
         open.values().forEach(Runnable::run);
         CompletableFuture.allOf(open.keySet().toArray(CompletableFuture<?>[]::new))
                 .completeOnTimeout(null, timeoutMs, TimeUnit.MILLISECONDS)

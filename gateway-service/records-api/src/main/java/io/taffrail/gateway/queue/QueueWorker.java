@@ -12,6 +12,8 @@ import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.FetchedChunk;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.records.CorruptBatchException;
@@ -56,7 +58,7 @@ public final class QueueWorker {
          * @param records JSON objects, separated by commas
          * @return false to put the records back
          */
-        boolean offer(JsonBytes records, List<String> receipts, long lockMs) throws IOException;
+        boolean offer(JsonBytes records, List<Job> jobs, long lockMs) throws IOException;
     }
 
     private final QueueServices services;
@@ -108,8 +110,11 @@ public final class QueueWorker {
                             requestedMs + received.lockMs(),
                             json,
                             heap);
-            undelivered = received.jobs().stream().map(Job::receipt).toList();
-            if (encoded.isEmpty() || !destination.offer(json, encoded, received.lockMs())) {
+            List<Job> jobs = received.jobs();
+            undelivered = jobs.stream().map(Job::receipt).toList();
+            if (encoded.isEmpty()
+                    || !destination.offer(
+                            json, jobs.subList(0, encoded.size()), received.lockMs())) {
                 return Answer.of(List.of());
             }
             undelivered = undelivered.subList(encoded.size(), undelivered.size());
@@ -188,6 +193,16 @@ public final class QueueWorker {
                             .formatted(chunk.partition(), jobs.getFirst().offset()));
         }
         return records;
+    }
+
+    /** Whether the record is exhausted if this delivery fails. */
+    public boolean isLastAttempt(Job job) {
+        return job.deliveryCount() > 1
+                && job.deliveryCount()
+                        >= ShareConfigs.value(
+                                EffectiveConfigs.ofCluster(services.metadata().image()),
+                                group,
+                                ShareConfigs.DELIVERY_LIMIT);
     }
 
     /** Any thread. */

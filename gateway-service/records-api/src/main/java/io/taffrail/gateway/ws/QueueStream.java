@@ -3,12 +3,14 @@ package io.taffrail.gateway.ws;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.Received.Job;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.queue.QueueWorker;
 import io.taffrail.gateway.queue.Settlement;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueResult;
@@ -29,6 +31,11 @@ final class QueueStream {
     /** How often a subscription that cannot receive checks its locks, quota and permissions. */
     private static final long CHECK_MS = 1_000;
 
+    /**
+     * @param commandsBefore the value of {@code commands} at the delivery
+     */
+    private record Lock(long endMs, long commandsBefore, boolean isLastAttempt) {}
+
     private final Socket socket;
     private final QueueServices services;
     private final CallerAccess caller;
@@ -36,10 +43,13 @@ final class QueueStream {
     private final QueueWorker worker;
 
     // Guarded by this.
-    private final Map<String, Long> lockEndsMs = new HashMap<>();
+    private final Map<String, Lock> locks = new HashMap<>();
     private final Credit credit;
     private long grantedLockMs;
     private boolean isPaused;
+
+    /** Counts the client's commands, which show that it is working. */
+    private long commands;
 
     QueueStream(Socket socket, QueueServices services, CallerAccess caller, Command.Work command) {
         this.socket = socket;
@@ -62,6 +72,7 @@ final class QueueStream {
             long throttleMs = caller.waitMs(QuotaKey.CONSUMER_BYTE_RATE);
             if (wanted == 0 || throttleMs > 0 || !socket.hasRoom()) {
                 Rejected objection = objection();
+                objection = objection != null ? objection : silence();
                 if (objection != null) {
                     return objection;
                 }
@@ -78,16 +89,39 @@ final class QueueStream {
         return null;
     }
 
-    /** A slot is also free when its lock has expired: the client may have settled it elsewhere. */
+    /**
+     * An expired lock frees its slot only if the client has been active since the delivery: a
+     * worker that hangs must not use up the attempts of record after record. Nothing follows a last
+     * attempt until it is settled, so that a record that crashes the worker is exhausted alone.
+     */
     private synchronized int wanted() {
         long nowMs = services.stopwatchMs();
-        lockEndsMs.values().removeIf(endMs -> endMs <= nowMs);
-        return isPaused || credit.isExhausted()
+        locks.values().removeIf(lock -> lock.endMs <= nowMs && lock.commandsBefore < commands);
+        return isPaused
+                        || credit.isExhausted()
+                        || locks.values().stream()
+                                .anyMatch(lock -> lock.isLastAttempt || lock.endMs <= nowMs)
                 ? 0
-                : credit.recordsAllowed(command.options().limit() - lockEndsMs.size());
+                : credit.recordsAllowed(command.options().limit() - locks.size());
     }
 
-    private synchronized boolean offer(JsonBytes records, List<String> receipts, long lockMs)
+    /** An error if only the client's silence keeps the subscription from delivering. */
+    private synchronized @Nullable Rejected silence() {
+        long nowMs = services.stopwatchMs();
+        boolean isSilent =
+                !locks.isEmpty()
+                        && locks.values().stream()
+                                .allMatch(lock ->
+                                        lock.endMs <= nowMs && lock.commandsBefore == commands);
+        return isSilent && !isPaused && !credit.isExhausted()
+                ? new Rejected(
+                        Rejection.INVALID_RECORD_STATE,
+                        "no record of this subscription was settled within its lock of %d ms: subscribe again, and settle or renew each record on the same connection, or use a longer lock"
+                                .formatted(grantedLockMs))
+                : null;
+    }
+
+    private synchronized boolean offer(JsonBytes records, List<Job> jobs, long lockMs)
             throws IOException {
         var frame =
                 new Frames.Parts(
@@ -101,8 +135,9 @@ final class QueueStream {
             return false;
         }
         long endMs = services.stopwatchMs() + lockMs;
-        receipts.forEach(receipt -> lockEndsMs.put(receipt, endMs));
-        credit.spend(receipts.size(), records.size());
+        jobs.forEach(job ->
+                locks.put(job.receipt(), new Lock(endMs, commands, worker.isLastAttempt(job))));
+        credit.spend(jobs.size(), records.size());
         grantedLockMs = lockMs;
         return true;
     }
@@ -119,9 +154,7 @@ final class QueueStream {
                                 null)
                         : requested;
         // Forgotten first, so that a close does not release a record whose ack is in flight.
-        if (!isRenewal) {
-            forget(asked.receipts());
-        }
+        onSettlement(isRenewal ? List.of() : asked.receipts());
         return worker.settle(asked)
                 .thenApply(answer -> {
                     List<QueueResult> results =
@@ -139,8 +172,9 @@ final class QueueStream {
                 });
     }
 
-    private synchronized void forget(List<String> receipts) {
-        receipts.forEach(lockEndsMs::remove);
+    private synchronized void onSettlement(List<String> unlocked) {
+        commands++;
+        unlocked.forEach(locks::remove);
     }
 
     private synchronized void extend(Settlement renewal, List<QueueResult> results) {
@@ -151,17 +185,21 @@ final class QueueStream {
                                 : renewal.millis());
         for (int i = 0; i < results.size(); i++) {
             if (results.get(i).error() == null) {
-                lockEndsMs.replace(renewal.receipts().get(i), endMs);
+                locks.computeIfPresent(
+                        renewal.receipts().get(i),
+                        (_, lock) -> new Lock(endMs, commands, lock.isLastAttempt));
             }
         }
     }
 
     synchronized void grant(long records, long bytes) {
+        commands++;
         credit.add(records, bytes);
         wake();
     }
 
     synchronized void setPaused(boolean paused) {
+        commands++;
         isPaused = paused;
         wake();
     }
@@ -175,12 +213,16 @@ final class QueueStream {
         worker.stop();
     }
 
-    /** As when a Kafka consumer closes, each of these deliveries counts as an attempt. */
+    /**
+     * As when a Kafka consumer closes, each of these deliveries counts as an attempt, unless the
+     * gateway is shutting down.
+     */
     void releaseUnsettled() {
         List<String> receipts;
         synchronized (this) {
-            receipts = List.copyOf(lockEndsMs.keySet());
+            receipts = List.copyOf(locks.keySet());
         }
-        worker.giveBack(receipts, Action.RELEASE, QueueCommand.BY_SETTING);
+        Action action = services.streams().isEnding() ? Action.RETURN : Action.RELEASE;
+        worker.giveBack(receipts, action, QueueCommand.BY_SETTING);
     }
 }
