@@ -67,7 +67,7 @@ class ScrapesTest {
                         .broker("--taffrail.broker.kafka" + ONE_COPY)
                         .broker(
                                 "--taffrail.broker.kafka" + ONE_COPY,
-                                "--taffrail.metrics.partitions-max=3")
+                                "--taffrail.metrics.partitions-max=6")
                         .gateway(
                                 "--taffrail.gateway.broker-properties" + ONE_COPY,
                                 "--taffrail.gateway.lag-interval=1s",
