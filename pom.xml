@@ -47,6 +47,9 @@
     <pcollections.version>5.0.0</pcollections.version>
     <re2j.version>1.8</re2j.version>
     <fastcsv.version>4.4.0</fastcsv.version>
+    <httpclient5.version>5.7</httpclient5.version>
+    <httpcore5.version>5.5.1</httpcore5.version>
+    <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <avro.version>1.12.2</avro.version>
     <!-- The newest of its parts that can be resolved. -->
     <apicurio-json.version>3.0.7</apicurio-json.version>
@@ -119,6 +122,11 @@
       <!-- Those that kafka-clients brings; named because the gateway hashes keys with the one and unpacks HTTP bodies with the other. -->
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.10.2</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.5.6-10</version></dependency>
+      <!-- Sends webhooks. Unlike the JDK's client, it connects only to addresses that our resolver has checked. -->
+      <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>${httpclient5.version}</version></dependency>
+      <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId><version>${httpcore5.version}</version></dependency>
+      <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5-h2</artifactId><version>${httpcore5.version}</version></dependency>
+      <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>${standardwebhooks.version}</version><scope>test</scope></dependency>
       <!-- What kafka-clients checks signed tokens with (OAUTHBEARER), and does not bring. -->
       <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>0.9.6</version></dependency>
       <!-- For the generated schemas of the records in __consumer_offsets and __transaction_state; nothing else of them is used. -->

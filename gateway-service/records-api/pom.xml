@@ -7,13 +7,14 @@
     <version>0.2.0</version>
   </parent>
   <artifactId>gateway-records-api</artifactId>
-  <description>Records over REST, server-sent events and WebSocket.</description>
+  <description>Records over REST, server-sent events, WebSocket and webhooks.</description>
 
   <dependencies>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-producer</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-consumer</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-http-server</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>metrics</artifactId></dependency>
+    <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId></dependency>
     <dependency><groupId>org.springdoc</groupId><artifactId>springdoc-openapi-starter-webmvc-ui</artifactId></dependency>
     <dependency><groupId>io.taffrail</groupId><artifactId>gateway-cluster-client</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>

@@ -67,6 +67,7 @@ export const PAGES = {
   reset: { path: "/groups/exporter-billing", act: (page) => page.getByRole("button", { name: "Reset offsets" }).click() },
   transactions: { path: "/transactions" },
   "transaction-abort": { path: "/transactions", act: (page) => page.getByRole("button", { name: "Abort" }).first().click() },
+  webhooks: { path: "/webhooks?topic=orders&name=shipping", act: (page) => page.getByRole("button", { name: "Send test" }).click() },
   connectors: { path: "/connectors" },
   connector: { path: "/connectors?cluster=0&connector=orders-archive", act: (page) => page.getByText("Stack trace").first().click() },
   "connector-restart": { path: "/connectors?cluster=0&connector=orders-archive", act: (page) => page.getByRole("button", { name: "Restart failed" }).click() },

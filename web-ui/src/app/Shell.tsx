@@ -17,7 +17,7 @@ import { StaleData } from "./StaleData";
 import { chooseTheme, THEMES, useTheme } from "./theme";
 import { useShortcuts } from "./useShortcuts";
 
-export type ToPath = Extract<keyof RegisteredRouter["routesByPath"], "/" | "/topics" | "/schemas" | "/groups" | "/queues" | "/transactions" | "/connectors" | "/brokers" | "/events" | "/playground" | "/follow" | "/sql" | "/topology" | "/reassign" | "/settings" | "/security">;
+export type ToPath = Extract<keyof RegisteredRouter["routesByPath"], "/" | "/topics" | "/schemas" | "/groups" | "/queues" | "/transactions" | "/connectors" | "/webhooks" | "/brokers" | "/events" | "/playground" | "/follow" | "/sql" | "/topology" | "/reassign" | "/settings" | "/security">;
 
 const loadPalette = () => import("./Palette");
 const Palette = lazy(() => loadPalette().then((module) => ({ default: module.Palette })));

@@ -35,6 +35,7 @@ export const SECTIONS: { name: string; entries: Entry[] }[] = [
       { to: "/queues", name: "Queues", key: "j", icon: "M4 7v10M8 7v10M12 7v10M15.500 12H21M18.500 9.500 21 12l-2.500 2.500" },
       { to: "/transactions", name: "Transactions", key: "x", icon: "M5 4h14v6H5zM5 14h14v6H5zM12 10v4M8 7h.010M8 17h.010" },
       { to: "/connectors", name: "Connectors", key: "c", needs: "DESCRIBE", isOfConnect: true, icon: "M9 3v5M15 3v5M6 8h12v3a6 6 0 0 1-12 0ZM12 17v4" },
+      { to: "/webhooks", name: "Webhooks", key: "h", icon: "M3 12h11M10 8l4 4-4 4M14 4h6v16h-6" },
       { to: "/playground", name: "Playground", key: "p", icon: "M6 4v16l13-8Z" },
       { to: "/follow", name: "Trace a record", key: "f", icon: "M4 6h5M4 12h10M4 18h7M12.500 6h.010M17.500 12h.010M14.500 18h.010" },
     ],

@@ -247,6 +247,13 @@ const account = createRoute({
   component: lazyRouteComponent(() => import("../pages/security/Account"), "Account"),
 });
 
+const webhooks = createRoute({
+  getParentRoute: () => root,
+  path: "/webhooks",
+  validateSearch: (search: Record<string, unknown>) => chosen(texts(search, "topic", "name")),
+  component: lazyRouteComponent(() => import("../pages/webhooks/Webhooks"), "Webhooks"),
+});
+
 const sql = createRoute({
   getParentRoute: () => root,
   path: "/sql",
@@ -294,6 +301,7 @@ export const router = createRouter({
     subject,
     transactions,
     connectors,
+    webhooks,
     brokers,
     broker,
     brokerSettings,

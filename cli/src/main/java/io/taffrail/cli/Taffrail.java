@@ -15,6 +15,7 @@ import io.taffrail.cli.gateway.ControllerCommand;
 import io.taffrail.cli.gateway.QueueCommand;
 import io.taffrail.cli.gateway.StrayCommand;
 import io.taffrail.cli.gateway.TransactionCommand;
+import io.taffrail.cli.gateway.WebhookCommand;
 import io.taffrail.cli.registry.SchemaCommand;
 import io.taffrail.cli.secure.SecureCommand;
 import io.taffrail.cli.sql.ProcessMemory;
@@ -56,6 +57,7 @@ import picocli.CommandLine.Option;
             StrayCommand.class,
             TransactionCommand.class,
             QueueCommand.class,
+            WebhookCommand.class,
             SchemaCommand.class,
             ConnectorCommand.class,
             DoctorCommand.class,

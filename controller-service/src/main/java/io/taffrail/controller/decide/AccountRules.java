@@ -6,6 +6,7 @@ import io.taffrail.controller.command.CommandReply.Refused;
 import io.taffrail.controller.command.ControllerCommand.ChangeApiKey;
 import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.AccessChange.Audit;
+import io.taffrail.kernel.access.AccessChange.ChangeWebhook;
 import io.taffrail.kernel.access.AccessChange.CreateKey;
 import io.taffrail.kernel.access.AccessChange.CreateTokenSecret;
 import io.taffrail.kernel.access.AccessChange.DeleteUser;
@@ -66,6 +67,7 @@ final class AccountRules {
                             access.tokenSecret() == null
                                     ? List.of(new TokenSecretChanged(secret))
                                     : List.of());
+            case ChangeWebhook c -> WebhookRules.change(access, c);
             case Audit audit -> accept(List.of(new Audited(audit)));
         };
     }

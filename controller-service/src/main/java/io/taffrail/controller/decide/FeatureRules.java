@@ -121,6 +121,11 @@ public final class FeatureRules {
                     RULES, command.level(), DrainRules.draining(image));
         }
         var events = new ArrayList<MetadataEvent>();
+        if (command.level() < RulesLevels.QUEUES && !image.access().webhooks().isEmpty()) {
+            return refuse(
+                    "webhooks are not supported below %s %d: delete them first",
+                    RULES, RulesLevels.QUEUES);
+        }
         if (command.level() < RulesLevels.ACCOUNTS) {
             if (image.access().accounts().values().stream()
                     .anyMatch(each -> !each.groups().isEmpty())) {

@@ -7,6 +7,7 @@ import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.ScramCredential;
+import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.metadata.MetadataEvent.AccessEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.AccountChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.AclAdded;
@@ -16,6 +17,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.Audited;
 import io.taffrail.kernel.metadata.MetadataEvent.CredentialChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.TokenSecretChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.WebhookChanged;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -48,6 +50,8 @@ final class AccessHistory {
             case AccountChanged e ->
                     account(e.user(), image.access().account(e.user()), e.account());
             case TokenSecretChanged _ -> null;
+            case WebhookChanged e ->
+                    webhook(e.id(), image.access().webhooks().get(e.id()), e.webhook());
             case Audited(Audit audit) ->
                     new Told(
                             audit.kind(),
@@ -72,6 +76,33 @@ final class AccessHistory {
                         fact("key", e.key() == null ? null : e.id()));
             }
         };
+    }
+
+    private static Told webhook(Webhook.Id id, @Nullable Webhook before, @Nullable Webhook after) {
+        String kind;
+        if (before == null || after == null) {
+            kind = after == null ? "WEBHOOK_DELETED" : "WEBHOOK_CREATED";
+        } else {
+            kind =
+                    before.secrets().equals(after.secrets())
+                            ? "WEBHOOK_CHANGED"
+                            : "WEBHOOK_SECRET_ROTATED";
+        }
+        return new Told(
+                kind, "GROUP", id.group(), id.topic(), null, null, facts(before), facts(after));
+    }
+
+    private static @Nullable Map<String, ?> facts(@Nullable Webhook webhook) {
+        return webhook == null
+                ? null
+                : new TreeMap<>(
+                        Map.of(
+                                "origin",
+                                webhook.origin(),
+                                "creator",
+                                webhook.creator().principal().toString(),
+                                "concurrency",
+                                webhook.concurrency()));
     }
 
     private static Told user(

@@ -32,6 +32,7 @@ import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
 import io.taffrail.controller.command.ControllerCommand.UnregisterNode;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.access.AccessChange.Audit;
+import io.taffrail.kernel.access.AccessChange.ChangeWebhook;
 import io.taffrail.kernel.access.AccessChange.CreateKey;
 import io.taffrail.kernel.access.AccessChange.CreateTokenSecret;
 import io.taffrail.kernel.access.AccessChange.DeleteUser;
@@ -48,6 +49,7 @@ import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.ResourcePattern;
 import io.taffrail.kernel.access.ScramCredential;
+import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.LogReport;
@@ -182,6 +184,9 @@ class CommandCodecTest {
                     new ChangeAccess(new SetMembership("payments", "alice", true)),
                     new ChangeAccess(new SignOut("alice", "s", 9)),
                     new ChangeAccess(new CreateTokenSecret("c2VjcmV0")),
+                    new ChangeAccess(
+                            new ChangeWebhook(
+                                    new Webhook.Id("orders", "billing"), null, new UUID(1, 2))),
                     new ChangeAccess(
                             new Audit(
                                     "RECORDS_DELETED",

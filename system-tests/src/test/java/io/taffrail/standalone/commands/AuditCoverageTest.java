@@ -18,8 +18,8 @@ class AuditCoverageTest {
                     "\\w+ /v3/clusters/[^/]+/(acls.*|users/.*|user-groups/.*|account/password|api-keys.*|quotas:alter|broker.*|leader-elections|rebalance|topics|topics/[^/]+|topics/.*/(configs.*|reassignment)|topic-definitions.*)");
 
     /**
-     * They write or read records, or change nothing. The controller records the settings of a
-     * queue.
+     * They write or read records, or change nothing. The controller records webhooks and the
+     * settings of a queue.
      */
     private static final Pattern DATA_ROUTES =
             Pattern.compile(

@@ -54,11 +54,11 @@ class DestructiveOperationsTest {
     /** Writes that only add data, or that affect only the caller's own session or consumer. */
     private static final Pattern HARMLESS_ROUTES =
             Pattern.compile(
-                    "POST /topics/.*|PUT /topics/.*/table/.*|POST /(tokens|transactions)|POST /(subjects|compatibility)/.*|\\w+ /consumers/.*|POST /ui/v1/(sql|topics/.*/follow)|\\w+ /ui/v1/session|PUT .*/user-groups/.*|POST .*/account/password|POST /v3/clusters/[^/]+/(acls|acls:batch|api-keys|quorum/voters|members|topics|topics/[^/]+/records(:batch)?)");
+                    "POST /topics/(?!.*/rotate).*|PUT /topics/.*/table/.*|POST /(tokens|transactions)|POST /(subjects|compatibility)/.*|\\w+ /consumers/.*|POST /ui/v1/(sql|topics/.*/follow)|\\w+ /ui/v1/session|PUT .*/user-groups/.*|POST .*/account/password|POST /v3/clusters/[^/]+/(acls|acls:batch|api-keys|quorum/voters|members|topics|topics/[^/]+/records(:batch)?)");
 
     private static final Pattern HARMLESS_COMMANDS =
             Pattern.compile(
-                    ".* (list|describe|get|check|infer|plugins|export)|topic create|queue redrive|api-key create|user-group add|schema register|controller add|cluster (invite|info|health|events|status|up|start|resume)|produce|consume|sql|doctor|secure|bench|completion|version|help");
+                    ".* (list|describe|get|check|infer|plugins|export)|topic create|queue redrive|webhook (test|attempts)|api-key create|user-group add|schema register|controller add|cluster (invite|info|health|events|status|up|start|resume)|produce|consume|sql|doctor|secure|bench|completion|version|help");
 
     /** They need several nodes. The gateway's MultiNodePlansTest runs them. */
     private static final Set<String> MULTI_NODE_ROUTES =
@@ -247,6 +247,7 @@ class DestructiveOperationsTest {
         String[] route = row.operation().split(" ");
         String path =
                 route[1].replace("{cluster}", "0")
+                        .replace("webhooks/{name}", "webhooks/$N")
                         .replace("{partition}", "0")
                         .replace("{key}", "k")
                         .replace("{id}", keyId)
@@ -312,7 +313,10 @@ class DestructiveOperationsTest {
     }
 
     private String fill(String text) {
-        return text.replace("$N", name).replace("$STRAY", strayLog).replace("$KEY", keyId);
+        return text.replace("$N", name)
+                .replace("$STRAY", strayLog)
+                .replace("$KEY", keyId)
+                .replace("$URL", node.workerUrl());
     }
 
     private String observe(String state) {
@@ -394,6 +398,11 @@ class DestructiveOperationsTest {
                             "PUT",
                             fill("/topics/$N/queues/$N"),
                             "{'configs':{'share.paused':true}}");
+            case "webhook" ->
+                    node.call(
+                            "PUT",
+                            fill("/topics/$N/webhooks/$N"),
+                            fill("{'url':'$URL','configs':{'share.paused':true}}"));
             case "subject" ->
                     node.call("POST", fill("/subjects/$N/versions"), "{'schema':'\\'int\\''}");
             case "level" -> node.call("PUT", fill("/config/$N"), "{'compatibility':'NONE'}");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import io.taffrail.gateway.webhook.AllowList;
 import io.taffrail.standalone.Program;
 import io.taffrail.standalone.SecuredNode;
 import io.taffrail.standalone.Standalone;
@@ -68,6 +69,7 @@ final class SecuredCalls implements AutoCloseable {
                 });
         worker.start();
         System.setProperty(CONNECT_URL, workerUrl());
+        System.setProperty(AllowList.SETTING, workerUrl());
         try {
             node =
                     SecuredNode.start(
@@ -82,6 +84,7 @@ final class SecuredCalls implements AutoCloseable {
                             this::prepareStrayLogs);
         } finally {
             System.clearProperty(CONNECT_URL);
+            System.clearProperty(AllowList.SETTING);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.taffrail.kernel.access;
 
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** What a node asks the controller to record, after it has authorized the user itself. */
@@ -31,6 +32,13 @@ public sealed interface AccessChange {
             return "CreateTokenSecret";
         }
     }
+
+    /**
+     * @param webhook null deletes it
+     * @param replaces the current revision, or null if the webhook must not exist yet
+     */
+    record ChangeWebhook(Webhook.Id id, @Nullable Webhook webhook, @Nullable UUID replaces)
+            implements AccessChange {}
 
     /**
      * An operation that changes no metadata, for the history.

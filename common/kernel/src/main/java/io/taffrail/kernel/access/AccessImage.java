@@ -10,7 +10,10 @@ import org.pcollections.PVector;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePVector;
 
-/** Users' credentials and keys, ACLs and quotas, as the cluster has agreed on them. Immutable. */
+/**
+ * Users' credentials, keys and webhooks, ACLs and quotas, as the cluster has agreed on them.
+ * Immutable.
+ */
 public final class AccessImage {
 
     public static final AccessImage EMPTY = empty();
@@ -23,6 +26,7 @@ public final class AccessImage {
     private final TreePMap<QuotaEntity, TreePMap<String, Double>> quotas;
     private final TreePMap<String, ApiKey> apiKeys;
     private final TreePMap<String, Account> accounts;
+    private final TreePMap<Webhook.Id, Webhook> webhooks;
     private final @Nullable String tokenSecret;
 
     private AccessImage(
@@ -31,17 +35,20 @@ public final class AccessImage {
             TreePMap<QuotaEntity, TreePMap<String, Double>> quotas,
             TreePMap<String, ApiKey> apiKeys,
             TreePMap<String, Account> accounts,
+            TreePMap<Webhook.Id, Webhook> webhooks,
             @Nullable String tokenSecret) {
         this.acls = acls;
         this.credentials = credentials;
         this.quotas = quotas;
         this.apiKeys = apiKeys;
         this.accounts = accounts;
+        this.webhooks = webhooks;
         this.tokenSecret = tokenSecret;
     }
 
     private static AccessImage empty() {
         return new AccessImage(
+                TreePMap.empty(),
                 TreePMap.empty(),
                 TreePMap.empty(),
                 TreePMap.empty(),
@@ -70,11 +77,31 @@ public final class AccessImage {
                 quotas,
                 apiKeys,
                 account.equals(Account.NONE) ? accounts.minus(user) : accounts.plus(user, account),
+                webhooks,
                 tokenSecret);
     }
 
     public AccessImage withTokenSecret(@Nullable String secret) {
-        return new AccessImage(acls, credentials, quotas, apiKeys, accounts, secret);
+        return new AccessImage(acls, credentials, quotas, apiKeys, accounts, webhooks, secret);
+    }
+
+    /** By topic and name. */
+    public Map<Webhook.Id, Webhook> webhooks() {
+        return webhooks;
+    }
+
+    /**
+     * @param webhook null deletes it
+     */
+    public AccessImage withWebhook(Webhook.Id id, @Nullable Webhook webhook) {
+        return new AccessImage(
+                acls,
+                credentials,
+                quotas,
+                apiKeys,
+                accounts,
+                webhook == null ? webhooks.minus(id) : webhooks.plus(id, webhook),
+                tokenSecret);
     }
 
     /** Whether there are no users, ACLs, quotas and keys. */
@@ -160,7 +187,8 @@ public final class AccessImage {
     }
 
     private AccessImage withAcls(TreePMap<ResourcePattern, PVector<Acl>> changed) {
-        return new AccessImage(changed, credentials, quotas, apiKeys, accounts, tokenSecret);
+        return new AccessImage(
+                changed, credentials, quotas, apiKeys, accounts, webhooks, tokenSecret);
     }
 
     /**
@@ -173,6 +201,7 @@ public final class AccessImage {
                 quotas,
                 apiKeys,
                 accounts,
+                webhooks,
                 tokenSecret);
     }
 
@@ -186,6 +215,7 @@ public final class AccessImage {
                 changed(quotas, entity, key, value),
                 apiKeys,
                 accounts,
+                webhooks,
                 tokenSecret);
     }
 
@@ -199,6 +229,7 @@ public final class AccessImage {
                 quotas,
                 key == null ? apiKeys.minus(keyId) : apiKeys.plus(keyId, key),
                 accounts,
+                webhooks,
                 tokenSecret);
     }
 

@@ -10,7 +10,7 @@ public final class HostRange {
 
     private HostRange() {}
 
-    static boolean includes(String range, String host) {
+    public static boolean includes(String range, String host) {
         if (range.equals(ALL) || range.equals(host)) {
             return true;
         }

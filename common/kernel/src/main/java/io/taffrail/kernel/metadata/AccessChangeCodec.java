@@ -2,6 +2,7 @@ package io.taffrail.kernel.metadata;
 
 import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.AccessChange.Audit;
+import io.taffrail.kernel.access.AccessChange.ChangeWebhook;
 import io.taffrail.kernel.access.AccessChange.CreateKey;
 import io.taffrail.kernel.access.AccessChange.CreateTokenSecret;
 import io.taffrail.kernel.access.AccessChange.DeleteUser;
@@ -11,6 +12,7 @@ import io.taffrail.kernel.access.AccessChange.SignOut;
 import io.taffrail.kernel.access.Account;
 import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.Origin;
+import io.taffrail.kernel.access.Webhook;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -62,6 +64,14 @@ public final class AccessChangeCodec {
                 out.u8(6);
                 out.text(c.secret());
             }
+            case ChangeWebhook c -> {
+                out.u8(8);
+                WebhookCodec.write(out, c.id(), c.webhook());
+                out.bool(c.replaces() != null);
+                if (c.replaces() != null) {
+                    out.uuid(c.replaces());
+                }
+            }
             case Audit c -> {
                 out.u8(7);
                 writeAudit(out, c);
@@ -79,6 +89,11 @@ public final class AccessChangeCodec {
             case 5 -> new SignOut(in.text(), in.text(), in.number());
             case 6 -> new CreateTokenSecret(in.text());
             case 7 -> readAudit(in);
+            case 8 -> {
+                Webhook.Id id = WebhookCodec.readId(in);
+                yield new ChangeWebhook(
+                        id, WebhookCodec.read(in, id), in.bool() ? in.uuid() : null);
+            }
             default -> throw new UnreadableMetadata("unknown access change " + tag);
         };
     }

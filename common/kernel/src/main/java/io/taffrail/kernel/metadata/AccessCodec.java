@@ -9,6 +9,7 @@ import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.ResourcePattern;
 import io.taffrail.kernel.access.ScramCredential;
+import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.metadata.MetadataEvent.AccessEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.AccountChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.AclAdded;
@@ -18,6 +19,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.Audited;
 import io.taffrail.kernel.metadata.MetadataEvent.CredentialChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.TokenSecretChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.WebhookChanged;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -65,6 +67,10 @@ public final class AccessCodec {
                 out.u8(26);
                 out.nullableText(e.secret());
             }
+            case WebhookChanged e -> {
+                out.u8(28);
+                WebhookCodec.write(out, e.id(), e.webhook());
+            }
             case Audited e -> {
                 out.u8(27);
                 AccessChangeCodec.writeAudit(out, e.audit());
@@ -111,6 +117,10 @@ public final class AccessCodec {
             case 25 -> new AccountChanged(in.text(), AccessChangeCodec.readAccount(in));
             case 26 -> new TokenSecretChanged(in.nullableText());
             case 27 -> new Audited(AccessChangeCodec.readAudit(in));
+            case 28 -> {
+                Webhook.Id id = WebhookCodec.readId(in);
+                yield new WebhookChanged(id, WebhookCodec.read(in, id));
+            }
             default ->
                     throw new UnreadableMetadata(
                             "event " + tag + " is not an access control event");
@@ -132,6 +142,7 @@ public final class AccessCodec {
                                 (key, value) -> events.add(new QuotaChanged(entity, key, value))));
         image.apiKeys().forEach((id, key) -> events.add(new ApiKeyChanged(id, key)));
         image.accounts().forEach((user, account) -> events.add(new AccountChanged(user, account)));
+        image.webhooks().forEach((id, webhook) -> events.add(new WebhookChanged(id, webhook)));
         if (image.tokenSecret() != null) {
             events.add(new TokenSecretChanged(image.tokenSecret()));
         }

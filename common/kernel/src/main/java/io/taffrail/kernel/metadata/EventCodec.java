@@ -145,7 +145,7 @@ final class EventCodec {
             case 14 -> readTopic(in, true);
             case 15 -> new PartitionsAdded(in.uuid(), in.list(() -> readPartition(in, true)));
             case 16 -> new PartitionChanged(in.uuid(), readPartition(in, true), readReason(in));
-            case 17, 18, 19, 20, 21, 24, 25, 26, 27 -> AccessCodec.read(in, tag);
+            case 17, 18, 19, 20, 21, 24, 25, 26, 27, 28 -> AccessCodec.read(in, tag);
             case 22 ->
                     new ReplicaReported(
                             in.uuid(),

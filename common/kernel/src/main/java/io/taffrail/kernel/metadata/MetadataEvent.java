@@ -6,6 +6,7 @@ import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.access.ScramCredential;
+import io.taffrail.kernel.access.Webhook;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -135,6 +136,11 @@ public sealed interface MetadataEvent {
             return "TokenSecretChanged";
         }
     }
+
+    /**
+     * @param webhook null when it was deleted
+     */
+    record WebhookChanged(Webhook.Id id, @Nullable Webhook webhook) implements AccessEvent {}
 
     /** Changes nothing: it exists for the history. */
     record Audited(AccessChange.Audit audit) implements AccessEvent {}

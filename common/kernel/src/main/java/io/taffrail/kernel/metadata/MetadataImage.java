@@ -19,6 +19,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.RecoveryEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.TokenSecretChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicDeleted;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicEvent;
+import io.taffrail.kernel.metadata.MetadataEvent.WebhookChanged;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -258,6 +259,7 @@ public final class MetadataImage {
             case ApiKeyChanged e -> access.with(e.id(), e.key());
             case AccountChanged e -> access.withAccount(e.user(), e.account());
             case TokenSecretChanged e -> access.withTokenSecret(e.secret());
+            case WebhookChanged e -> access.withWebhook(e.id(), e.webhook());
             case Audited _ -> access;
         };
     }

@@ -62,7 +62,7 @@ public record RulesLevels(short min, short max) {
      */
     public static final short RESIZING = 6;
 
-    /** From this level on, there are share groups. */
+    /** From this level on, there are share groups and webhooks. */
     public static final short QUEUES = 6;
 
     public boolean include(short level) {

@@ -14,6 +14,7 @@ import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.ResourcePattern;
 import io.taffrail.kernel.access.ScramCredential;
+import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.metadata.MetadataEvent.AclAdded;
 import io.taffrail.kernel.metadata.MetadataEvent.AclRemoved;
 import io.taffrail.kernel.metadata.MetadataEvent.ApiKeyChanged;
@@ -300,6 +301,7 @@ class ImageCodecTest {
                 new MetadataEvent.AccountChanged(
                         "alice", new Account(Set.of("payments"), 4, Map.of("s", 9L))),
                 new MetadataEvent.TokenSecretChanged("c2VjcmV0"),
+                new MetadataEvent.WebhookChanged(new Webhook.Id("orders", "billing"), null),
                 new MetadataEvent.Audited(
                         new Audit("GROUP_DELETED", "GROUP", "billing", null, Map.of())),
                 new MetadataEvent.ReplicaReported(

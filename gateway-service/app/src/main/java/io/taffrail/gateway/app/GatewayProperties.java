@@ -15,6 +15,7 @@ import io.taffrail.gateway.origin.AllowedOrigins;
 import io.taffrail.gateway.produce.ProducerLimits;
 import io.taffrail.gateway.rest.ConnectionBound;
 import io.taffrail.gateway.stream.FeedLimits;
+import io.taffrail.gateway.webhook.AllowList;
 import io.taffrail.gateway.ws.SocketLimits;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.metadata.NodeRole;
@@ -96,6 +97,8 @@ import org.springframework.util.unit.DataSize;
  * @param connectUrl the Kafka Connect clusters whose connectors the dashboard shows, as one worker
  *     URL each, such as {@code http://connect:8083}; if workers require authentication, {@code
  *     http://user:password@connect:8083}
+ * @param webhookTargets the origins and address ranges that webhooks may be sent to, such as {@code
+ *     https://*.example.com} and {@code 10.20.0.0/16}
  * @param signIn how HTTP clients authenticate
  * @param brokerProperties Kafka broker settings that apply on this gateway unless the cluster sets
  *     them, such as {@code auto.create.topics.enable}
@@ -138,6 +141,7 @@ public record GatewayProperties(
         @DefaultValue("false") boolean canary,
         @DefaultValue List<String> allowedOrigins,
         @DefaultValue List<String> connectUrl,
+        @DefaultValue List<String> webhookTargets,
         @DefaultValue SignIn signIn,
         @DefaultValue Map<String, String> brokerProperties) {
 
@@ -207,6 +211,7 @@ public record GatewayProperties(
     public GatewayProperties {
         AllowedOrigins.of(allowedOrigins);
         connectUrl.forEach(ConnectAddress::parse);
+        var _ = new AllowList(webhookTargets);
         require(
                 nodeId >= NodeRole.FIRST_GATEWAY_ID,
                 "node-id",

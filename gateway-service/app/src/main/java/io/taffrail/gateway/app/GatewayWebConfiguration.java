@@ -55,6 +55,7 @@ import org.springframework.web.filter.UrlHandlerFilter;
     ScrapeConfiguration.class,
     HttpTlsConfiguration.class,
     RecordsConfiguration.class,
+    WebhooksConfiguration.class,
     SchemasConfiguration.class,
     TransactionsConfiguration.class,
     AdministrationConfiguration.class,

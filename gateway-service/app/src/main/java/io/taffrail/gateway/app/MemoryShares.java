@@ -51,6 +51,11 @@ public record MemoryShares(long heapBytes) {
         return heapBytes / 8;
     }
 
+    /** The bodies and connections of webhooks. The cap limits their file descriptors. */
+    public long webhookBytes() {
+        return Math.min(heapBytes / 8, 128L << 20);
+    }
+
     /** The records that statements in SQL are reading. */
     public long scannedBytes() {
         return heapBytes / 16;

@@ -26,7 +26,9 @@ import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.rest.HttpStreams;
 import io.taffrail.gateway.rest.KeyedSender;
+import io.taffrail.gateway.rest.PeerClient;
 import io.taffrail.gateway.rest.TopicsServlet;
+import io.taffrail.gateway.rest.WebhookEndpoint;
 import io.taffrail.gateway.rest.v2.ConsumersServlet;
 import io.taffrail.gateway.rest.v3.Cluster;
 import io.taffrail.gateway.rest.v3.RecordSender;
@@ -296,6 +298,7 @@ class RecordsConfiguration {
             ClusterHistory history,
             GroupServices groups,
             QueueServices queues,
+            WebhookEndpoint webhooks,
             SocketUpgrades upgrades,
             HttpStreams streams,
             BodyReader bodies,
@@ -313,6 +316,7 @@ class RecordsConfiguration {
                         history,
                         groups,
                         queues,
+                        webhooks,
                         upgrades,
                         streams,
                         time.clock(),
@@ -334,24 +338,19 @@ class RecordsConfiguration {
     }
 
     @Bean
+    PeerClient peerClient(
+            GatewayConfig config, SignIn signIn, WebServerTls tls, Environment environment) {
+        return new PeerClient(
+                config.nodeId(),
+                signIn.proofs(),
+                tls.ofClient(),
+                environment.getProperty(SignInConfiguration.TRANSITION, Boolean.class, false));
+    }
+
+    @Bean
     ServletRegistrationBean<ConsumersServlet> consumersServlet(
-            GatewayConfig config,
-            PullConsumers pulls,
-            Subscriptions subscriptions,
-            SignIn signIn,
-            WebServerTls tls,
-            Environment environment,
-            BodyReader bodies) {
-        var servlet =
-                new ConsumersServlet(
-                        pulls,
-                        subscriptions,
-                        config.nodeId(),
-                        signIn.proofs(),
-                        tls.ofClient(),
-                        environment.getProperty(
-                                SignInConfiguration.TRANSITION, Boolean.class, false),
-                        bodies);
+            PullConsumers pulls, Subscriptions subscriptions, PeerClient peers, BodyReader bodies) {
+        var servlet = new ConsumersServlet(pulls, subscriptions, peers, bodies);
         return new ServletRegistrationBean<>(servlet, "/consumers", "/consumers/*");
     }
 

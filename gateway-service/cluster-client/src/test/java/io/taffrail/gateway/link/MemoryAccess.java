@@ -3,6 +3,7 @@ package io.taffrail.gateway.link;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.AccessChange.Audit;
+import io.taffrail.kernel.access.AccessChange.ChangeWebhook;
 import io.taffrail.kernel.access.AccessChange.CreateKey;
 import io.taffrail.kernel.access.AccessChange.CreateTokenSecret;
 import io.taffrail.kernel.access.AccessChange.DeleteUser;
@@ -27,6 +28,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.Audited;
 import io.taffrail.kernel.metadata.MetadataEvent.CredentialChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.TokenSecretChanged;
+import io.taffrail.kernel.metadata.MetadataEvent.WebhookChanged;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -163,6 +165,7 @@ public final class MemoryAccess implements AccessAdmin {
                                     new Account(Set.of(), 0, Map.of(c.session(), c.expiresMs()))));
             case CreateTokenSecret(String secret) -> cluster.apply(new TokenSecretChanged(secret));
             case Audit audit -> cluster.apply(new Audited(audit));
+            case ChangeWebhook c -> cluster.apply(new WebhookChanged(c.id(), c.webhook()));
             case KeyUsed _ -> {}
         }
         return given(Done.DONE);

@@ -32,6 +32,10 @@ final class AccessSentences {
                     "SCHEMA_CONFIG_CHANGED",
                     "SCHEMA_MODE_CHANGED",
                     "SCHEMA_CONTEXT_DELETED",
+                    "WEBHOOK_CREATED",
+                    "WEBHOOK_CHANGED",
+                    "WEBHOOK_SECRET_ROTATED",
+                    "WEBHOOK_DELETED",
                     "DRILL_STARTED",
                     "CONNECTOR_CHANGED");
 

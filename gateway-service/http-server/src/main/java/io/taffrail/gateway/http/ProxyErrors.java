@@ -20,7 +20,7 @@ public final class ProxyErrors {
     /** Paths among those that the proxies do not have. */
     private static final Pattern OWN_DOOR =
             Pattern.compile(
-                    "/topics/[^/]*/(records|partitions/[^/]*/records(/[^/]*)?|table(/[^/]*)?|queues(/.*)?|sse|ws|produce)/?");
+                    "/topics/[^/]*/(records|partitions/[^/]*/records(/[^/]*)?|table(/[^/]*)?|(queues|webhooks)(/.*)?|sse|ws|produce)/?");
 
     private ProxyErrors() {}
 

@@ -177,7 +177,7 @@ public final class QueueWorker {
     }
 
     /** The positions of the first jobs' records in the chunk; at least one. */
-    private static BitSet recordsOf(List<Job> jobs, FetchedChunk chunk)
+    public static BitSet recordsOf(List<Job> jobs, FetchedChunk chunk)
             throws CorruptBatchException {
         var records = new BitSet();
         for (Job job : jobs) {

@@ -158,7 +158,7 @@ final class QueueAdministration {
     }
 
     /** Unlike in Kafka, dead letters contain their records unless the group disables that. */
-    private static List<ConfigChange> withPayloadCopies(
+    static List<ConfigChange> withPayloadCopies(
             List<ConfigChange> requested, Map<String, String> before) {
         List<ConfigChange> changes = new ArrayList<>(requested);
         if (requested.stream()
@@ -269,7 +269,7 @@ final class QueueAdministration {
                 .allMatch(each -> each.hasFailedWith(Rejection.GROUP_ID_NOT_FOUND));
     }
 
-    private Map<String, @Nullable Object> summary(
+    Map<String, @Nullable Object> summary(
             String topic, String group, List<QueueResult> partitions) {
         var json = new LinkedHashMap<String, @Nullable Object>();
         json.put("topic", topic);
@@ -279,7 +279,7 @@ final class QueueAdministration {
         return json;
     }
 
-    private Map<String, @Nullable Object> details(
+    Map<String, @Nullable Object> details(
             HttpCall call, String topic, String group, List<QueueResult> results) {
         Map<String, @Nullable Object> json = summary(topic, group, results);
         List<Object> partitions = new ArrayList<>();

@@ -244,8 +244,13 @@ final class QueueEndpoint {
         call.json(200, JsonMapper.shared().writeValueAsBytes(redriven));
     }
 
-    /** Reads a JSON object of any media type. An empty body has no fields. */
     private <T> T body(HttpCall call, Function<JsonFields, T> read)
+            throws IOException, InterruptedException {
+        return body(bodies, call, read);
+    }
+
+    /** Reads a JSON object of any media type. An empty body has no fields. */
+    static <T> T body(BodyReader bodies, HttpCall call, Function<JsonFields, T> read)
             throws IOException, InterruptedException {
         try (Body body = bodies.readText(call.request())) {
             byte[] text = body.bytes();
@@ -271,7 +276,7 @@ final class QueueEndpoint {
         }
     }
 
-    private static void allowParameters(HttpCall call, String... known) {
+    static void allowParameters(HttpCall call, String... known) {
         Set<String> seen = new HashSet<>();
         for (String name : PlanRequest.parameterNames(call.request())) {
             if (!List.of(known).contains(name) || !seen.add(name)) {

@@ -44,6 +44,7 @@ public final class TopicsServlet extends HttpServlet {
     private final transient ReadEndpoint read;
     private final transient TableEndpoint tables;
     private final transient QueueEndpoint queues;
+    private final transient WebhookEndpoint webhooks;
     private final transient TableWrites tableWrites;
     private final transient ProxyProduce proxyProduce;
     private final transient ProxyTopics proxyTopics;
@@ -71,6 +72,7 @@ public final class TopicsServlet extends HttpServlet {
             ClusterHistory history,
             GroupServices groups,
             QueueServices queues,
+            WebhookEndpoint webhooks,
             SocketDoor sockets,
             HttpStreams streams,
             Clock clock,
@@ -122,6 +124,7 @@ public final class TopicsServlet extends HttpServlet {
         this.proxyProduce = new ProxyProduce(topics, bodies, batches, clock, schemas);
         this.proxyTopics = new ProxyTopics(topics, reader);
         this.queues = new QueueEndpoint(queues, bodies, streams, sockets);
+        this.webhooks = webhooks;
         this.sockets = sockets;
         this.clock = clock;
     }
@@ -136,6 +139,10 @@ public final class TopicsServlet extends HttpServlet {
         List<String> path = call.segments();
         if (path.size() >= 3 && path.size() <= 5 && path.get(2).equals("queues")) {
             queues.route(call, path.get(1), path.subList(3, path.size()));
+            return;
+        }
+        if (path.size() >= 3 && path.size() <= 5 && path.get(2).equals("webhooks")) {
+            webhooks.route(call, path.get(1), path.subList(3, path.size()));
             return;
         }
         switch (path.size()) {

@@ -40,6 +40,9 @@ public final class DestructiveRoutes extends HttpFilter {
             DELETE /topics/{topic}/table/{key} key_format timestamp keep_content_type
             PUT    /topics/{topic}/queues/{group}
             DELETE /topics/{topic}/queues/{group}
+            PUT    /topics/{topic}/webhooks/{name}
+            DELETE /topics/{topic}/webhooks/{name}
+            POST   /topics/{topic}/webhooks/{name}/rotate
             DELETE /subjects/{subject} permanent
             DELETE /subjects/{subject}/versions/{version} permanent
             PUT    /config
@@ -202,7 +205,7 @@ public final class DestructiveRoutes extends HttpFilter {
 
     private static @Nullable Entry find(String method, String uri) {
         // Produce requests are frequent, and none is destructive.
-        if (method.equals("POST") && uri.startsWith("/topics/")) {
+        if (method.equals("POST") && uri.startsWith("/topics/") && !uri.contains("/rotate")) {
             return null;
         }
         PathContainer path = routePath(uri);

@@ -46,6 +46,13 @@ public final class RouteTable {
             POST   /topics/{topic}/queues/{group}/renew                 READ GROUP group
             POST   /topics/{topic}/queues/{group}/redrive               READ GROUP group
             GET    /topics/{topic}/queues/{group}/ws                    READ GROUP group
+            GET    /topics/{topic}/webhooks                              DESCRIBE TOPIC topic
+            GET    /topics/{topic}/webhooks/{name}                       DESCRIBE TOPIC topic
+            PUT    /topics/{topic}/webhooks/{name}                       READ TOPIC topic
+            DELETE /topics/{topic}/webhooks/{name}                       READ TOPIC topic
+            POST   /topics/{topic}/webhooks/{name}/rotate                READ TOPIC topic
+            POST   /topics/{topic}/webhooks/{name}/test                  READ TOPIC topic
+            GET    /topics/{topic}/webhooks/{name}/attempts              READ TOPIC topic
             GET    /ws                                                   user
             GET    /ui/v1/live                                           user
             GET    /brokers                                              user

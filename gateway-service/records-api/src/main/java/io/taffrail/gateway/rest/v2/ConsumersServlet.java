@@ -1,6 +1,5 @@
 package io.taffrail.gateway.rest.v2;
 
-import io.taffrail.gateway.access.CallerProofs;
 import io.taffrail.gateway.body.Body;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.consume.PullConsumer;
@@ -13,6 +12,7 @@ import io.taffrail.gateway.http.ProxyErrors;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.origin.ClientAddress;
 import io.taffrail.gateway.rest.PathSegment;
+import io.taffrail.gateway.rest.PeerClient;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.Subscriptions;
 import io.taffrail.kernel.access.Operation;
@@ -24,8 +24,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import javax.net.ssl.SSLContext;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,23 +41,14 @@ public final class ConsumersServlet extends HttpServlet {
     private final transient PeerGateways peers;
     private final transient BodyReader bodies;
 
-    /**
-     * @param nodeId the id of this gateway, which is left out when other gateways are asked
-     * @param proofs tell other gateways whose requests they answer
-     * @param tls how to encrypt requests to them; null where HTTP is not encrypted
-     * @param isTransition whether other gateways may not use TLS yet
-     */
     public ConsumersServlet(
             PullConsumers consumers,
             Subscriptions subscriptions,
-            int nodeId,
-            CallerProofs proofs,
-            @Nullable SSLContext tls,
-            boolean isTransition,
+            PeerClient peers,
             BodyReader bodies) {
         this.consumers = consumers;
         this.endpoint = new ConsumerEndpoint(subscriptions);
-        this.peers = new PeerGateways(subscriptions::image, nodeId, proofs, tls, isTransition);
+        this.peers = new PeerGateways(subscriptions::image, peers);
         this.bodies = bodies;
     }
 
@@ -259,11 +248,5 @@ public final class ConsumersServlet extends HttpServlet {
                         "no endpoint at "
                                 + call.path()
                                 + ": see /openapi.json for the available endpoints"));
-    }
-
-    /** Gives up connections to other gateways. */
-    @Override
-    public void destroy() {
-        peers.close();
     }
 }

@@ -1,32 +1,23 @@
 package io.taffrail.gateway.rest.v2;
 
-import io.taffrail.gateway.access.CallerProofs;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.rest.PathSegment;
-import io.taffrail.kernel.metadata.Endpoint;
+import io.taffrail.gateway.rest.PeerClient;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ConnectException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards a request to the gateway that has the consumer, since a load balancer does not know it.
@@ -34,27 +25,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerGateways {
 
-    /** On a request: which gateway passed it on. */
-    static final String PASSED_BY = "Taffrail-Passed-By";
-
     /** On an answer: the consumer is not here, so others may be asked. */
     static final String NOT_HERE = "Taffrail-Consumer-Elsewhere";
 
-    private static final String HTTP = "HTTP";
-    private static final Duration CONNECT = Duration.ofSeconds(2);
     private static final Duration PROMPT = Duration.ofSeconds(15);
     private static final Duration POLL =
             Duration.ofMillis(ConsumerEndpoint.TIMEOUT_MS_MAX).plus(PROMPT);
     private static final int REMEMBERED_MAX = 10_000;
-    private static final String AUTHORIZATION = "Authorization";
-    private static final List<String> REQUEST_HEADERS =
-            List.of(
-                    "Accept",
-                    AUTHORIZATION,
-                    "X-API-Key",
-                    "Content-Type",
-                    "traceparent",
-                    "tracestate");
+    private static final List<String> REQUEST_HEADERS = List.of("Accept", "Content-Type");
     private static final List<String> ANSWER_HEADERS =
             List.of(
                     "Content-Type",
@@ -64,35 +42,14 @@ final class PeerGateways {
                     ConsumerEndpoint.BATCH_HEADER);
 
     private final Supplier<MetadataImage> image;
-    private final int nodeId;
-    private final CallerProofs proofs;
-    private final String scheme;
-    private final boolean mayFallBack;
-    private final HttpClient client;
+    private final PeerClient client;
 
     /** The gateway that had a consumer the last time, to be asked first. */
     private final ConcurrentHashMap<List<String>, Integer> places = new ConcurrentHashMap<>();
 
-    /**
-     * @param tls how to encrypt, as all gateways do then; null without
-     * @param isTransition whether other gateways may not use TLS yet
-     */
-    PeerGateways(
-            Supplier<MetadataImage> image,
-            int nodeId,
-            CallerProofs proofs,
-            @Nullable SSLContext tls,
-            boolean isTransition) {
-        this.mayFallBack = isTransition && tls != null;
+    PeerGateways(Supplier<MetadataImage> image, PeerClient client) {
         this.image = image;
-        this.nodeId = nodeId;
-        this.proofs = proofs;
-        this.scheme = tls == null ? "http://" : "https://";
-        HttpClient.Builder builder =
-                HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .connectTimeout(CONNECT);
-        this.client = (tls == null ? builder : builder.sslContext(tls)).build();
+        this.client = client;
     }
 
     /**
@@ -103,7 +60,7 @@ final class PeerGateways {
      */
     boolean pass(HttpCall call, byte[] body, String group, String name)
             throws IOException, InterruptedException {
-        if (call.header(PASSED_BY) != null) {
+        if (PeerClient.isForwarded(call)) {
             return false;
         }
         String query = call.request().getQueryString();
@@ -112,22 +69,17 @@ final class PeerGateways {
         List<String> key = List.of(group, name);
         String unreached = null;
         for (NodeImage gateway : others(key)) {
-            HttpRequest.Builder request = request(gateway, target, isPoll ? POLL : PROMPT);
-            for (String header : REQUEST_HEADERS) {
-                String value = call.header(header);
-                if (value != null) {
-                    request.setHeader(header, value);
-                }
-            }
-            prove(call, request);
+            HttpRequest.Builder request =
+                    client.request(call, gateway, target, isPoll ? POLL : PROMPT);
+            PeerClient.copyHeaders(call, REQUEST_HEADERS, request);
             request.method(
                     call.method(),
                     body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
             HttpResponse<InputStream> answer;
             try {
-                answer = send(request.build(), BodyHandlers.ofInputStream());
+                answer = client.send(request.build(), BodyHandlers.ofInputStream());
             } catch (IOException e) {
-                unreached = "gateway " + gateway.id() + " " + inWords(e);
+                unreached = PeerClient.describe(gateway, e);
                 continue;
             }
             try (InputStream content = answer.body()) {
@@ -150,43 +102,6 @@ final class PeerGateways {
             throw away(name, unreached);
         }
         return false;
-    }
-
-    /**
-     * The other gateway answers the client, and not this node. The token of a page goes on as it
-     * is, since it says what it is good for.
-     */
-    private void prove(HttpCall call, HttpRequest.Builder request) {
-        boolean isOfPage = call.caller().scope() != null;
-        String proof = isOfPage ? null : proofs.of(call.caller());
-        if (proof != null) {
-            request.setHeader(AUTHORIZATION, "Bearer " + proof);
-        }
-    }
-
-    private <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> body)
-            throws IOException, InterruptedException {
-        try {
-            return client.send(request, body);
-        } catch (SSLException e) {
-            // Only this failure shows that the peer has no TLS, and has not seen the request.
-            if (!mayFallBack || !String.valueOf(e.getMessage()).contains("plaintext connection")) {
-                throw e;
-            }
-            URI plain = URI.create(request.uri().toString().replaceFirst("https", "http"));
-            return client.send(
-                    HttpRequest.newBuilder(request, (_, _) -> true).uri(plain).build(), body);
-        }
-    }
-
-    private static String inWords(IOException e) {
-        return switch (e) {
-            case HttpConnectTimeoutException _ -> "is not accepting connections";
-            case HttpTimeoutException _ -> "did not respond in time";
-            case ConnectException _ -> "is not accepting connections";
-            case SSLException _ -> "failed the TLS handshake (" + e.getMessage() + ")";
-            default -> "closed the connection";
-        };
     }
 
     private static ProblemException away(String name, String why) {
@@ -228,10 +143,10 @@ final class PeerGateways {
                         + PathSegment.of(name)
                         + "/subscription";
         for (NodeImage gateway : others(List.of(group, name))) {
-            HttpRequest.Builder request = request(gateway, target, CONNECT).GET();
-            prove(call, request);
+            HttpRequest.Builder request =
+                    client.request(call, gateway, target, PeerClient.CONNECT).GET();
             try {
-                int status = send(request.build(), BodyHandlers.discarding()).statusCode();
+                int status = client.send(request.build(), BodyHandlers.discarding()).statusCode();
                 if (status == 200) {
                     return true;
                 }
@@ -242,20 +157,12 @@ final class PeerGateways {
         return false;
     }
 
-    private HttpRequest.Builder request(NodeImage gateway, String target, Duration timeout) {
-        Endpoint http = http(gateway);
-        String host = http.host().contains(":") ? "[" + http.host() + "]" : http.host();
-        return HttpRequest.newBuilder(URI.create(scheme + host + ":" + http.port() + target))
-                .timeout(timeout)
-                .setHeader(PASSED_BY, Integer.toString(nodeId));
-    }
-
     /** The other active gateways, first the one that had the consumer the last time. */
     private List<NodeImage> others(List<String> key) {
         Integer known = places.get(key);
         List<NodeImage> others = new ArrayList<>();
         for (NodeImage gateway : image.get().gateways()) {
-            boolean isReachable = gateway.id() != nodeId && http(gateway).listener().equals(HTTP);
+            boolean isReachable = client.isPeer(gateway);
             if (isReachable && known != null && gateway.id() == known) {
                 others.addFirst(gateway);
             } else if (isReachable) {
@@ -265,20 +172,10 @@ final class PeerGateways {
         return others;
     }
 
-    /** Other listeners are not for HTTP. */
-    private static Endpoint http(NodeImage gateway) {
-        Endpoint found = gateway.endpoint(HTTP);
-        return found == null ? new Endpoint("NONE", "none", 0) : found;
-    }
-
     private void remember(List<String> key, NodeImage gateway) {
         if (places.size() >= REMEMBERED_MAX) {
             places.clear();
         }
         places.put(key, gateway.id());
-    }
-
-    void close() {
-        client.shutdownNow();
     }
 }

@@ -1,0 +1,278 @@
+package io.taffrail.cli.gateway;
+
+import io.taffrail.cli.command.Cluster;
+import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.GatewayClient;
+import io.taffrail.cli.command.Output;
+import io.taffrail.cli.command.Planned;
+import io.taffrail.plan.Times;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** {@code taffrail webhook list|describe|set|rotate|test|attempts|delete}. */
+@Command(name = "webhook", description = "Deliver the records of a topic to a URL.")
+public final class WebhookCommand {
+
+    /** The arguments and options of a command for one webhook. */
+    static final class Target {
+        @Mixin Cluster on = new Cluster();
+        @Mixin Output as = new Output();
+
+        @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic.")
+        String topic = "";
+
+        @Parameters(index = "1", paramLabel = "NAME", description = "The webhook's name.")
+        String name = "";
+
+        String path() {
+            return "/topics/"
+                    + GatewayClient.encoded(topic)
+                    + "/webhooks/"
+                    + GatewayClient.encoded(name);
+        }
+    }
+
+    /** A secret is read from a file, because other users can see a command line. */
+    static final class OwnSecret {
+        @Option(
+                names = "--secret-file",
+                paramLabel = "FILE",
+                description = "A file with the signing secret (default: generate one).")
+        @Nullable Path file;
+
+        Map<String, Object> body() {
+            Map<String, Object> body = new HashMap<>();
+            if (file != null) {
+                try {
+                    body.put("secret", Files.readString(file).strip());
+                } catch (IOException e) {
+                    throw new CommandFailure(
+                            "Cannot read --secret-file "
+                                    + file
+                                    + ". Check its path and permissions.");
+                }
+            }
+            return body;
+        }
+    }
+
+    @Command(
+            name = "list",
+            description = "List webhooks with their states.",
+            mixinStandardHelpOptions = true)
+    int list(
+            @Mixin Cluster on,
+            @Mixin Output as,
+            @Parameters(
+                            paramLabel = "TOPIC",
+                            arity = "0..1",
+                            description = "The topic (default: all topics).")
+                    @Nullable String topic)
+            throws InterruptedException {
+        String path =
+                "/topics/" + (topic == null ? "*" : GatewayClient.encoded(topic)) + "/webhooks";
+        JsonNode webhooks = on.gateway().send("GET", path, null).path("webhooks");
+        table(
+                as,
+                webhooks,
+                "topic",
+                "name",
+                "state",
+                "queue/ready",
+                "queue/delayed",
+                "queue/dead_lettered",
+                "url");
+        return 0;
+    }
+
+    @Command(
+            name = "describe",
+            description = "Show a webhook's state, record counts and settings.",
+            mixinStandardHelpOptions = true)
+    int describe(@Mixin Target target) throws InterruptedException {
+        JsonNode webhook = target.on.gateway().send("GET", target.path(), null);
+        print(target.as, webhook, webhook.path("queue"), webhook.at("/queue/configs"));
+        return 0;
+    }
+
+    @Command(
+            name = "set",
+            description = "Create or change a webhook. A new one prints its signing secret.",
+            mixinStandardHelpOptions = true)
+    int set(
+            @Mixin Target target,
+            @Parameters(index = "2", paramLabel = "URL", description = "The endpoint.") String url,
+            @Option(
+                            names = "--concurrency",
+                            paramLabel = "N",
+                            description =
+                                    "The maximum number of requests in flight (32 for a new webhook).")
+                    @Nullable Integer concurrency,
+            @Option(
+                            names = {"-c", "--config"},
+                            paramLabel = "NAME=VALUE",
+                            description = "A setting of the webhook's queue. Repeatable.")
+                    @Nullable Map<String, String> configs,
+            @Mixin OwnSecret secret,
+            @Mixin Planned planned)
+            throws InterruptedException {
+        Map<String, Object> body = secret.body();
+        body.put("url", url);
+        body.put("configs", configs == null ? Map.of() : configs);
+        if (concurrency != null) {
+            body.put("concurrency", concurrency);
+        }
+        JsonNode response = target.on.gateway().send(planned, "PUT", target.path(), body);
+        return report(target, planned, response, "set", "set");
+    }
+
+    @Command(
+            name = "rotate",
+            description = "Replace the signing secret, and print the new one.",
+            mixinStandardHelpOptions = true)
+    int rotate(
+            @Mixin Target target,
+            @Option(
+                            names = "--overlap",
+                            paramLabel = "DURATION",
+                            defaultValue = "24h",
+                            description =
+                                    "How long requests are also signed with the old secret (default: ${DEFAULT-VALUE}).")
+                    String overlap,
+            @Mixin OwnSecret secret,
+            @Mixin Planned planned)
+            throws InterruptedException {
+        Map<String, Object> body = secret.body();
+        body.put("overlap_ms", Times.durationMs(overlap));
+        JsonNode response =
+                target.on.gateway().send(planned, "POST", target.path() + "/rotate", body);
+        return report(target, planned, response, "rotate the secret of", "rotated the secret of");
+    }
+
+    @Command(
+            name = "delete",
+            description = "Delete a webhook with its progress and settings.",
+            mixinStandardHelpOptions = true)
+    int delete(@Mixin Target target, @Mixin Planned planned) throws InterruptedException {
+        JsonNode response = target.on.gateway().send(planned, "DELETE", target.path(), null);
+        return report(target, planned, response, "delete", "deleted");
+    }
+
+    @Command(
+            name = "test",
+            description =
+                    "Send a signed test request. Exits with status 1 unless the endpoint returns 2xx.",
+            mixinStandardHelpOptions = true)
+    int test(@Mixin Target target) throws InterruptedException {
+        JsonNode attempt = target.on.gateway().send("POST", target.path() + "/test", null);
+        print(target.as, attempt);
+        return attempt.path("outcome").asString("").equals("delivered") ? 0 : 1;
+    }
+
+    @Command(
+            name = "attempts",
+            description = "List recent requests, the newest first.",
+            mixinStandardHelpOptions = true)
+    int attempts(@Mixin Target target) throws InterruptedException {
+        JsonNode attempts =
+                target.on.gateway().send("GET", target.path() + "/attempts", null).path("attempts");
+        table(
+                target.as,
+                attempts,
+                "time",
+                "partition",
+                "offset",
+                "outcome",
+                "status",
+                "duration_ms",
+                "error");
+        return 0;
+    }
+
+    private static int report(
+            Target target, Planned planned, JsonNode response, String verb, String pastTense) {
+        List<JsonNode> changes =
+                response.path("targets").valueStream().filter(each -> each.has("name")).toList();
+        if (target.as.isJson()) {
+            var json = new LinkedHashMap<String, @Nullable Object>();
+            json.put("topic", target.topic);
+            json.put("name", target.name);
+            json.put("dry_run", planned.isDryRun());
+            if (planned.isDryRun()) {
+                json.put("changes", changes);
+            } else if (response.has("secret")) {
+                json.put("secret", response.get("secret"));
+            }
+            Output.json(System.out, planned.json(json));
+            return 0;
+        }
+        System.out.printf(
+                "%s webhook %s on topic %s%n",
+                planned.isDryRun() ? "would " + verb : pastTense, target.name, target.topic);
+        for (JsonNode each : changes) {
+            System.out.printf(
+                    "%s: %s -> %s%n",
+                    text(each.path("name")), text(each.path("before")), text(each.path("after")));
+        }
+        if (response.has("secret")) {
+            System.out.println("secret: " + text(response.get("secret")));
+        }
+        return 0;
+    }
+
+    /** As JSON only the first object, which contains the others. */
+    private static void print(Output as, JsonNode... objects) {
+        if (as.isJson()) {
+            Output.json(System.out, objects[0]);
+            return;
+        }
+        var lines = new LinkedHashMap<String, String>();
+        Stream.of(objects)
+                .flatMap(JsonNode::propertyStream)
+                .filter(each -> each.getValue().isValueNode())
+                .forEach(each -> lines.putIfAbsent(each.getKey(), text(each.getValue())));
+        Output.lines(System.out, lines);
+    }
+
+    /**
+     * @param columns JSON pointers without their first slash
+     */
+    private static void table(Output as, JsonNode rows, String... columns) {
+        if (as.isJson()) {
+            Output.jsonLines(System.out, rows.valueStream().toList());
+            return;
+        }
+        Output.table(
+                System.out,
+                Stream.of(columns)
+                        .map(each ->
+                                each.replaceFirst(".*/", "")
+                                        .replace('_', ' ')
+                                        .toUpperCase(Locale.ROOT))
+                        .toList(),
+                rows.valueStream()
+                        .map(row ->
+                                Stream.of(columns).map(each -> text(row.at("/" + each))).toList())
+                        .toList());
+    }
+
+    /** An endpoint's response can contain control characters, which a terminal would interpret. */
+    private static String text(JsonNode value) {
+        return value.isNull() || value.isMissingNode()
+                ? "-"
+                : value.asString("").replaceAll("\\p{Cc}", "?");
+    }
+}

@@ -1,0 +1,74 @@
+package io.taffrail.kernel.access;
+
+import java.net.URI;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * A standing order to send a topic's records to a URL on behalf of a user.
+ *
+ * @param revision identifies this definition, and is replaced by every change
+ * @param authorizedMs when the creator last confirmed the URL
+ * @param secrets the current one first
+ */
+public record Webhook(
+        Id id,
+        UUID revision,
+        String url,
+        int concurrency,
+        Caller creator,
+        long authorizedMs,
+        List<Secret> secrets) {
+
+    public static final int COUNT_MAX = 1_000;
+
+    /** It names the topic, so a webhook outlives it, as an ACL does. */
+    public record Id(String topic, String name) implements Comparable<Id> {
+
+        /** The share group of the webhook's queue. Neither name can contain a colon. */
+        public String group() {
+            return "webhook:" + topic + ":" + name;
+        }
+
+        @Override
+        public int compareTo(Id other) {
+            int byTopic = topic.compareTo(other.topic);
+            return byTopic != 0 ? byTopic : name.compareTo(other.name);
+        }
+
+        @Override
+        public String toString() {
+            return "webhook " + name + " of topic " + topic;
+        }
+    }
+
+    /**
+     * @param expiresMs {@link Long#MAX_VALUE} for the current secret
+     */
+    public record Secret(String text, long expiresMs) {
+
+        @Override
+        public String toString() {
+            return "Secret";
+        }
+    }
+
+    public Webhook {
+        secrets = List.copyOf(secrets);
+    }
+
+    public Webhook withSecrets(UUID newRevision, List<Secret> newSecrets) {
+        return new Webhook(id, newRevision, url, concurrency, creator, authorizedMs, newSecrets);
+    }
+
+    /** The URL without its path and query, which can contain a credential. */
+    public String origin() {
+        URI uri = URI.create(url);
+        return uri.getScheme() + "://" + uri.getRawAuthority();
+    }
+
+    @Override
+    public String toString() {
+        return id.toString();
+    }
+}

@@ -1,0 +1,98 @@
+package io.taffrail.gateway.app;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import io.taffrail.gateway.access.CallerRights;
+import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.queue.QueueServices;
+import io.taffrail.gateway.rest.PeerClient;
+import io.taffrail.gateway.rest.WebhookEndpoint;
+import io.taffrail.gateway.webhook.AllowList;
+import io.taffrail.gateway.webhook.Attempt;
+import io.taffrail.gateway.webhook.DeliveryMemory;
+import io.taffrail.gateway.webhook.Outcome;
+import io.taffrail.gateway.webhook.SystemResolver;
+import io.taffrail.gateway.webhook.WebhookServices;
+import io.taffrail.gateway.webhook.WebhookStatus.State;
+import io.taffrail.gateway.webhook.WebhookWorkers;
+import io.taffrail.kernel.memory.NodeMemory;
+import io.taffrail.metrics.Buckets;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.ContextClosedEvent;
+
+/** The delivery of webhooks, their HTTP API and their metrics. */
+@Configuration(proxyBeanMethods = false)
+class WebhooksConfiguration {
+
+    @Bean(destroyMethod = "")
+    WebhookWorkers webhookWorkers(
+            GatewayProperties properties,
+            QueueServices queues,
+            CallerRights rights,
+            MeterRegistry meters) {
+        var memory =
+                new DeliveryMemory(
+                        new MemoryShares(NodeMemory.OF_PROCESS.heapBytes()).webhookBytes());
+        var workers =
+                new WebhookWorkers(
+                        new WebhookServices(
+                                properties.nodeId(),
+                                queues,
+                                rights,
+                                new AllowList(properties.webhookTargets()),
+                                new SystemResolver(),
+                                memory,
+                                attemptMeters(meters)));
+        for (State state : State.values()) {
+            Gauge.builder("taffrail.webhooks", workers, each -> each.count(state))
+                    .description("Webhooks that this gateway delivers")
+                    .tag("state", state.label())
+                    .register(meters);
+        }
+        Gauge.builder("taffrail.webhook.memory", memory, DeliveryMemory::takenBytes)
+                .description("Memory reserved for webhook bodies and connections")
+                .baseUnit("bytes")
+                .register(meters);
+        queues.metadata().listen(_ -> workers.follow());
+        return workers;
+    }
+
+    private static Consumer<Attempt> attemptMeters(MeterRegistry meters) {
+        Timer duration =
+                Timer.builder("taffrail.webhook.request")
+                        .description("Duration of webhook requests")
+                        .serviceLevelObjectives(Buckets.REQUESTS)
+                        .register(meters);
+        List<Counter> byOutcome =
+                Stream.of(Outcome.values())
+                        .map(outcome ->
+                                Counter.builder("taffrail.webhook.attempts")
+                                        .description("Webhook requests by outcome")
+                                        .tag("outcome", outcome.label())
+                                        .register(meters))
+                        .toList();
+        return attempt -> {
+            duration.record(attempt.durationNs(), TimeUnit.NANOSECONDS);
+            byOutcome.get(attempt.outcome().ordinal()).increment();
+        };
+    }
+
+    /** The event precedes all lifecycle phases, so workers can still return their records. */
+    @Bean
+    ApplicationListener<ContextClosedEvent> webhookShutdown(WebhookWorkers workers) {
+        return _ -> workers.close();
+    }
+
+    @Bean
+    WebhookEndpoint webhookEndpoint(WebhookWorkers workers, PeerClient peers, BodyReader bodies) {
+        return new WebhookEndpoint(workers, peers, bodies);
+    }
+}

@@ -1,0 +1,353 @@
+package io.taffrail.gateway.rest;
+
+import static io.taffrail.gateway.rest.ReadEndpoint.orProblem;
+
+import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.PlanRequest;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.JsonFields;
+import io.taffrail.gateway.json.JsonObject;
+import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
+import io.taffrail.gateway.queue.QueueServices;
+import io.taffrail.gateway.webhook.AllowList;
+import io.taffrail.gateway.webhook.Secrets;
+import io.taffrail.gateway.webhook.WebhookDefinitions;
+import io.taffrail.gateway.webhook.WebhookServices;
+import io.taffrail.gateway.webhook.WebhookWorkers;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.access.Webhook;
+import io.taffrail.kernel.access.Webhook.Secret;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.QueueStateTopic;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Plan;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Validates, authorizes and handles the requests under {@code /topics/{t}/webhooks}. */
+public final class WebhookEndpoint {
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+    private static final int CONCURRENCY_DEFAULT = 32;
+    private static final int CONCURRENCY_MAX = 256;
+    private static final long OVERLAP_MS_DEFAULT = 86_400_000;
+    private static final long OVERLAP_MS_MAX = 30 * OVERLAP_MS_DEFAULT;
+
+    /** The body of a PUT request. */
+    private record Put(
+            URI url, @Nullable Secret secret, int concurrency, List<ConfigChange> configs) {}
+
+    private final WebhookWorkers workers;
+    private final QueueServices services;
+    private final WebhookDefinitions definitions;
+    private final WebhookOwners owners;
+    private final WebhookViews views;
+    private final BodyReader bodies;
+
+    public WebhookEndpoint(WebhookWorkers workers, PeerClient peers, BodyReader bodies) {
+        this.workers = workers;
+        this.services = workers.services().queues();
+        this.definitions = new WebhookDefinitions(workers);
+        this.owners = new WebhookOwners(workers, peers);
+        this.views = new WebhookViews(services, owners);
+        this.bodies = bodies;
+    }
+
+    /**
+     * @param rest the at most two segments after {@code webhooks}
+     */
+    void route(HttpCall call, String topic, List<String> rest)
+            throws IOException, InterruptedException {
+        call.response().setHeader("Cache-Control", "no-store");
+        if (rest.isEmpty()) {
+            allow(call, "GET");
+            list(call, topic);
+            return;
+        }
+        var id = new Webhook.Id(topic, rest.getFirst());
+        if (rest.size() == 2) {
+            operate(call, id, rest.getLast());
+            return;
+        }
+        ServletAnswers.allow(call, "GET", "PUT", "DELETE");
+        switch (call.method()) {
+            case "PUT" -> put(call, id);
+            case "DELETE" -> delete(call, id);
+            default -> {
+                QueueEndpoint.allowParameters(call);
+                authorize(call, id, Operation.DESCRIBE, Operation.DESCRIBE);
+                send(call, 200, views.details(call, existing(id)));
+            }
+        }
+    }
+
+    private void operate(HttpCall call, Webhook.Id id, String operation)
+            throws IOException, InterruptedException {
+        switch (operation) {
+            case "rotate" -> {
+                ServletAnswers.allow(call, "POST");
+                rotate(call, id);
+            }
+            case "test" -> {
+                allow(call, "POST");
+                authorize(call, id, Operation.READ, Operation.READ);
+                var _ = QueueEndpoint.body(bodies, call, WebhookEndpoint::noFields);
+                Webhook webhook = existing(id);
+                if (!owners.forward(call, id)) {
+                    send(call, 200, WebhookViews.attempt(orProblem(workers.test(webhook))));
+                }
+            }
+            case "attempts" -> {
+                allow(call, "GET");
+                authorize(call, id, Operation.READ, Operation.READ);
+                var _ = existing(id);
+                if (!owners.forward(call, id)) {
+                    var attempts =
+                            orProblem(workers.attempts(id)).stream().map(WebhookViews::attempt);
+                    send(call, 200, Map.of("attempts", attempts.toList()));
+                }
+            }
+            default ->
+                    throw new ProblemException(
+                            Problem.notFound(
+                                    "a webhook has no operation %s: use rotate, test or attempts"
+                                            .formatted(operation)));
+        }
+    }
+
+    private static JsonFields noFields(JsonFields fields) {
+        if (!fields.byName().isEmpty()) {
+            throw new IllegalArgumentException("a test request has no fields: omit the body");
+        }
+        return fields;
+    }
+
+    private void list(HttpCall call, String topic) throws IOException, InterruptedException {
+        if (topic.equals(WebhookViews.ALL_TOPICS)) {
+            Pages.orProblem(call.caller().end());
+        } else {
+            call.require(Operation.DESCRIBE, ResourceKind.TOPIC, topic);
+        }
+        List<Object> found = views.list(call, topic);
+        if (found.isEmpty() && !topic.equals(WebhookViews.ALL_TOPICS)) {
+            var _ = orProblem(services.metadata().topic(topic));
+        }
+        send(call, 200, Map.of("webhooks", found));
+    }
+
+    private void put(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
+        authorize(call, id, Operation.READ, Operation.READ);
+        var _ = orProblem(services.metadata().topic(id.topic()));
+        Pages.orProblem(QueueStateTopic.unsupported(services.metadata().image()));
+        Webhook before = find(id);
+        Put asked = QueueEndpoint.body(bodies, call, fields -> parse(fields, id, before));
+        if (!asked.configs.isEmpty()) {
+            call.require(Operation.ALTER_CONFIGS, ResourceKind.GROUP, id.group());
+        }
+        WebhookServices shared = workers.services();
+        String objection = shared.targets().objection(asked.url, shared.resolver());
+        if (objection != null) {
+            Pages.orProblem(new Rejected(Rejection.POLICY_VIOLATION, objection));
+        }
+        var webhook =
+                new Webhook(
+                        id,
+                        UUID.randomUUID(),
+                        asked.url.toString(),
+                        asked.concurrency,
+                        call.caller().caller(),
+                        services.clock().nowMs(),
+                        before != null
+                                ? before.secrets()
+                                : List.of(
+                                        Objects.requireNonNullElseGet(
+                                                asked.secret, Secrets::generate)));
+        Map<String, String> stored =
+                services.metadata().image().configs(ConfigResource.group(id.group()));
+        List<ConfigChange> requested = QueueAdministration.withPayloadCopies(asked.configs, stored);
+        List<ConfigChange> changes =
+                before == null ? definitions.withDefaults(id, requested) : requested;
+        PlanRequest.of(call.request())
+                .confirm(
+                        () -> plan(webhook, before, changes, stored),
+                        () -> orProblem(definitions.validate(id, changes, webhook.creator())));
+        var _ = orProblem(definitions.put(webhook, before, changes));
+        Map<String, @Nullable Object> json = views.details(call, webhook);
+        if (before == null) {
+            json.put("secret", webhook.secrets().getFirst().text());
+        }
+        send(call, before == null ? 201 : 200, json);
+    }
+
+    private static Put parse(JsonFields fields, Webhook.Id id, @Nullable Webhook before) {
+        if (!NAME.matcher(id.name()).matches()) {
+            throw new IllegalArgumentException(
+                    "'%s' is not a valid webhook name: use 1 to 64 letters, digits, '.', '_' and '-', starting with a letter or digit"
+                            .formatted(id.name()));
+        }
+        fields.only("a webhook", Set.of("url", "secret", "concurrency", "configs"));
+        if (!fields.has("url")) {
+            throw new IllegalArgumentException(
+                    "\"url\" is missing: send a body such as {\"url\":\"https://example.com/orders\"}");
+        }
+        long concurrency =
+                fields.number(
+                        "concurrency", before == null ? CONCURRENCY_DEFAULT : before.concurrency());
+        if (concurrency < 1 || concurrency > CONCURRENCY_MAX) {
+            throw new IllegalArgumentException(
+                    "\"concurrency\" is %d: use 1 to %d".formatted(concurrency, CONCURRENCY_MAX));
+        }
+        Secret secret = fields.has("secret") ? Secrets.parse(fields.text("secret", "")) : null;
+        if (secret != null && before != null && !before.secrets().getFirst().equals(secret)) {
+            throw new IllegalArgumentException(
+                    id + " has another secret: omit \"secret\", or rotate it");
+        }
+        JsonObject configs = fields.get("configs");
+        return new Put(
+                AllowList.parse(fields.text("url", "")),
+                secret,
+                (int) concurrency,
+                configs == null
+                        ? List.of()
+                        : QueueAdministration.changes(new JsonFields(Map.of("configs", configs))));
+    }
+
+    private Plan plan(
+            Webhook webhook,
+            @Nullable Webhook before,
+            List<ConfigChange> changes,
+            Map<String, String> stored) {
+        List<Map<String, @Nullable Object>> targets = new ArrayList<>();
+        targets.add(target(webhook.id(), before));
+        targets.add(change("url", before == null ? null : before.url(), webhook.url()));
+        targets.add(
+                change(
+                        "concurrency",
+                        before == null ? null : before.concurrency(),
+                        webhook.concurrency()));
+        changes.forEach(
+                each -> targets.add(change(each.name(), stored.get(each.name()), each.value())));
+        return new Plan("put_webhook", targets);
+    }
+
+    private static Map<String, @Nullable Object> change(
+            String name, @Nullable Object before, @Nullable Object after) {
+        return Plan.target("name", name, "before", before, "after", after);
+    }
+
+    private Map<String, @Nullable Object> target(Webhook.Id id, @Nullable Webhook current) {
+        TopicImage topic = services.metadata().image().topic(id.topic());
+        return Plan.target(
+                "topic_name",
+                id.topic(),
+                "topic_id",
+                topic == null ? null : topic.id().toString(),
+                "webhook",
+                id.name(),
+                "revision",
+                current == null ? null : current.revision().toString());
+    }
+
+    private void rotate(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
+        authorize(call, id, Operation.READ, Operation.READ);
+        Webhook before = existing(id);
+        List<Secret> secrets = QueueEndpoint.body(bodies, call, fields -> rotated(before, fields));
+        PlanRequest.of(call.request())
+                .confirm(() ->
+                        new Plan(
+                                "rotate_webhook_secret",
+                                List.of(
+                                        target(id, before),
+                                        change(
+                                                "secret_count",
+                                                Secrets.active(
+                                                                before.secrets(),
+                                                                services.clock().nowMs())
+                                                        .size(),
+                                                secrets.size()))));
+        Webhook after = before.withSecrets(UUID.randomUUID(), secrets);
+        var _ = orProblem(definitions.store(id, after, before, call.caller().caller()));
+        send(call, 200, Map.of("secret", secrets.getFirst().text()));
+    }
+
+    private List<Secret> rotated(Webhook webhook, JsonFields fields) {
+        long overlapMs =
+                fields.only("a rotation", Set.of("secret", "overlap_ms"))
+                        .number("overlap_ms", OVERLAP_MS_DEFAULT);
+        if (overlapMs > OVERLAP_MS_MAX) {
+            throw new IllegalArgumentException(
+                    "\"overlap_ms\" is %d: use 0 to %d".formatted(overlapMs, OVERLAP_MS_MAX));
+        }
+        Secret next =
+                fields.has("secret")
+                        ? Secrets.parse(fields.text("secret", ""))
+                        : Secrets.generate();
+        return Secrets.rotate(webhook.secrets(), next, overlapMs, services.clock().nowMs());
+    }
+
+    private void delete(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
+        authorize(call, id, Operation.DELETE, Operation.READ);
+        Webhook webhook = existing(id);
+        PlanRequest plan = PlanRequest.of(call.request());
+        if (!plan.isDryRun() && owners.forward(call, id)) {
+            if (call.response().getStatus() == 204) {
+                definitions.awaitReplaced(id, webhook);
+            }
+            return;
+        }
+        plan.confirm(() -> new Plan("delete_webhook", List.of(target(id, webhook))));
+        var _ = orProblem(definitions.delete(webhook, call.caller().caller()));
+        call.empty(204);
+    }
+
+    private static void allow(HttpCall call, String method) {
+        ServletAnswers.allow(call, method);
+        QueueEndpoint.allowParameters(call);
+    }
+
+    private static void authorize(
+            HttpCall call, Webhook.Id id, Operation onGroup, Operation onTopic) {
+        // A webhook would outlive the token, and ignore its restrictions.
+        if (call.caller().scope() != null) {
+            Pages.orProblem(
+                    new Rejected(
+                            Rejection.GROUP_AUTHORIZATION_FAILED,
+                            "a browser token is not valid for webhooks: use a password or an API key"));
+        }
+        call.require(onGroup, ResourceKind.GROUP, id.group());
+        call.require(onTopic, ResourceKind.TOPIC, id.topic());
+    }
+
+    private @Nullable Webhook find(Webhook.Id id) {
+        return orProblem(services.metadata().known()).access().webhooks().get(id);
+    }
+
+    private Webhook existing(Webhook.Id id) {
+        Webhook webhook = find(id);
+        if (webhook == null) {
+            throw new ProblemException(
+                    Problem.notFound(
+                            "%s does not exist: create it, or list the webhooks at /topics/%s/webhooks"
+                                    .formatted(id, id.topic())));
+        }
+        return webhook;
+    }
+
+    private static void send(HttpCall call, int status, Object body) throws IOException {
+        call.json(status, JsonMapper.shared().writeValueAsBytes(body));
+    }
+}

@@ -1,0 +1,30 @@
+package io.taffrail.gateway.webhook;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request and its result.
+ *
+ * @param record null for a test
+ * @param status null if there was no response
+ * @param error why there was no response
+ * @param response the start of the response's body, which may quote the record
+ * @param retryAfterMs 0 unless the response asks for a delay
+ */
+public record Attempt(
+        String id,
+        @Nullable RecordId record,
+        long startMs,
+        long durationNs,
+        Outcome outcome,
+        @Nullable Integer status,
+        @Nullable String error,
+        String response,
+        long retryAfterMs) {
+
+    /** Why it failed, without anything that the endpoint wrote. */
+    String problem() {
+        return Objects.requireNonNullElse(error, "the endpoint returned status " + status);
+    }
+}

@@ -1,0 +1,30 @@
+package io.taffrail.gateway.webhook;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A webhook's recent attempts. Successes are kept apart, or they would displace every failure. */
+final class AttemptLog {
+
+    private static final int KEPT = 50;
+
+    private final Deque<Attempt> successes = new ArrayDeque<>();
+    private final Deque<Attempt> failures = new ArrayDeque<>();
+
+    synchronized void add(Attempt attempt) {
+        Deque<Attempt> kept = attempt.outcome() == Outcome.DELIVERED ? successes : failures;
+        kept.addFirst(attempt);
+        if (kept.size() > KEPT) {
+            kept.removeLast();
+        }
+    }
+
+    synchronized List<Attempt> newestFirst() {
+        return Stream.concat(successes.stream(), failures.stream())
+                .sorted(Comparator.comparingLong(Attempt::startMs).reversed())
+                .toList();
+    }
+}

@@ -1,0 +1,119 @@
+package io.taffrail.gateway.webhook;
+
+import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.access.CallerRights;
+import io.taffrail.gateway.access.Credential;
+import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.webhook.DeliveryPolicy.Retries;
+import io.taffrail.gateway.webhook.WebhookStatus.State;
+import io.taffrail.kernel.access.ApiKey;
+import io.taffrail.kernel.access.Caller;
+import io.taffrail.kernel.access.Origin;
+import io.taffrail.kernel.access.QuotaKey;
+import io.taffrail.kernel.access.Webhook;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.ShareConfigs;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.metadata.MetadataImage;
+import java.net.URI;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Whether and how a webhook may deliver, by the current metadata and permissions. Thread-safe. */
+final class Conditions {
+
+    private record Derived(
+            MetadataImage image, Retries retries, boolean isPaused, List<Webhook.Secret> secrets) {}
+
+    private final Webhook webhook;
+    private final Supplier<MetadataImage> images;
+    private final CallerAccess creator;
+    private final ReadRight permission;
+    private final @Nullable String notAllowed;
+    private volatile Derived derived;
+
+    Conditions(
+            Webhook webhook,
+            Supplier<MetadataImage> images,
+            CallerRights rights,
+            AllowList targets) {
+        this.webhook = webhook;
+        this.images = images;
+        Caller caller = webhook.creator();
+        // Like an external token, it is revoked by deleting the user and not by a new password.
+        var origin = Origin.external(webhook.authorizedMs(), caller.groups());
+        this.creator =
+                rights.of(
+                        caller,
+                        new Credential(caller.principal().name(), origin, ApiKey.NEVER),
+                        null);
+        this.permission =
+                new ReadRight(creator, List.of(webhook.id().topic()), webhook.id().group());
+        this.notAllowed = targets.objection(URI.create(webhook.url()));
+        this.derived = derive(images.get());
+    }
+
+    private Derived derive(MetadataImage image) {
+        var configs = EffectiveConfigs.ofCluster(image);
+        String group = webhook.id().group();
+        return new Derived(
+                image,
+                new Retries(
+                        Long.parseLong(
+                                ShareConfigs.value(configs, group, ShareConfigs.RETRY_BACKOFF_MS)),
+                        ShareConfigs.value(configs, group, ShareConfigs.DELIVERY_LIMIT)),
+                Boolean.parseBoolean(ShareConfigs.value(configs, group, ShareConfigs.PAUSED)),
+                image.access().webhooks().getOrDefault(webhook.id(), webhook).secrets());
+    }
+
+    private Derived now() {
+        MetadataImage image = images.get();
+        Derived known = derived;
+        if (known.image != image) {
+            known = derive(image);
+            derived = known;
+        }
+        return known;
+    }
+
+    Retries retries() {
+        return now().retries;
+    }
+
+    List<Webhook.Secret> secrets() {
+        return now().secrets;
+    }
+
+    /** Why no record may be sent now, or null. */
+    @Nullable WebhookStatus obstacle() {
+        if (notAllowed != null) {
+            return new WebhookStatus(State.BLOCKED, notAllowed);
+        }
+        Rejected denied = permission.objection();
+        if (denied != null) {
+            return new WebhookStatus(
+                    State.BLOCKED,
+                    creator.end() == null
+                            ? denied.message()
+                            : "the creator %s was deleted: send PUT again as another user"
+                                    .formatted(creator.caller().principal()));
+        }
+        Derived now = now();
+        if (now.image.topic(webhook.id().topic()) == null) {
+            return new WebhookStatus(
+                    State.BLOCKED,
+                    "topic %s does not exist: create it, or delete the webhook"
+                            .formatted(webhook.id().topic()));
+        }
+        return now.isPaused ? new WebhookStatus(State.PAUSED, null) : null;
+    }
+
+    boolean isOverQuota() {
+        return creator.waitMs(QuotaKey.CONSUMER_BYTE_RATE) > 0;
+    }
+
+    void countSent(int bytes) {
+        permission.hasRead(bytes);
+    }
+}

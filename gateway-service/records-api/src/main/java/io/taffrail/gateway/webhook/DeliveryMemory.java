@@ -1,0 +1,102 @@
+package io.taffrail.gateway.webhook;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The memory for the bodies and connections of a gateway's webhooks. Half is divided equally among
+ * them, so that slow endpoints cannot starve a fast one. The other half is shared. Thread-safe.
+ */
+public final class DeliveryMemory {
+
+    /** A connection's buffers with TLS, and a thread's stack. */
+    static final int REQUEST_BYTES = 32 * 1024;
+
+    private final long bytesMax;
+    private int accounts;
+    private long ownBytes;
+    private long sharedBytes;
+
+    public DeliveryMemory(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    public long bytesMax() {
+        return bytesMax;
+    }
+
+    public synchronized long takenBytes() {
+        return ownBytes + sharedBytes;
+    }
+
+    synchronized Account open() {
+        accounts++;
+        return new Account();
+    }
+
+    record Reservation(long bytes, boolean isShared) {}
+
+    /** What one webhook holds. */
+    final class Account {
+        private long own;
+        private long shared;
+        private boolean isClosed;
+
+        private boolean fitsOwnPart(long bytes) {
+            return own + bytes <= bytesMax / 2 / accounts && ownBytes + bytes <= bytesMax / 2;
+        }
+
+        /**
+         * The shared half may be exceeded by one reservation, so a record of any size fits.
+         *
+         * @param isHealthy endpoints that are not leave part of the shared half to those that are
+         */
+        boolean hasRoom(long bytes, boolean isHealthy) {
+            synchronized (DeliveryMemory.this) {
+                return !isClosed
+                        && (fitsOwnPart(bytes)
+                                || (shared < bytesMax / 8
+                                        && sharedBytes < bytesMax / (isHealthy ? 2 : 4)));
+            }
+        }
+
+        @Nullable Reservation take(long bytes, boolean isHealthy) {
+            synchronized (DeliveryMemory.this) {
+                return hasRoom(bytes, isHealthy) ? takeAnyway(bytes) : null;
+            }
+        }
+
+        Reservation takeAnyway(long bytes) {
+            synchronized (DeliveryMemory.this) {
+                boolean isShared = !fitsOwnPart(bytes);
+                add(isShared, bytes);
+                return new Reservation(bytes, isShared);
+            }
+        }
+
+        void release(Reservation reservation) {
+            synchronized (DeliveryMemory.this) {
+                add(reservation.isShared, -reservation.bytes);
+            }
+        }
+
+        /** Releases everything. Nothing is taken or released afterwards. */
+        void close() {
+            synchronized (DeliveryMemory.this) {
+                add(true, -shared);
+                add(false, -own);
+                isClosed = true;
+                accounts--;
+            }
+        }
+
+        private void add(boolean isShared, long bytes) {
+            if (isShared) {
+                shared += bytes;
+                sharedBytes += bytes;
+            } else {
+                own += bytes;
+                ownBytes += bytes;
+            }
+        }
+    }
+}

@@ -1,0 +1,201 @@
+package io.taffrail.gateway.webhook;
+
+import io.taffrail.kernel.runtime.Backoff;
+import io.taffrail.protocol.wire.QueueCommand;
+import io.taffrail.protocol.wire.QueueCommand.Action;
+import java.util.LinkedHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when one webhook sends a request, and whether a failure spends its record's attempt. A
+ * record is blamed if it fails again after a later request has succeeded, or if it alone fails.
+ * Pure; times are readings of a monotonic clock.
+ */
+final class DeliveryPolicy {
+
+    static final long DELAY_MS_MAX = 15 * 60_000;
+
+    /** Other records get their turn before a record is retried, which reveals an outage. */
+    private static final long DELAY_MS_MIN = 200;
+
+    private static final int CONCURRENCY_AT_START = 4;
+    private static final int SUSPECTS_MAX = 1_024;
+    private static final Backoff PROBES = new Backoff(10, 2_000);
+
+    /** Records that are locked ahead for each request in flight, to save round trips. */
+    private static final int PREFETCH_FACTOR = 4;
+
+    /** The queue's delay after a first failure, and its delivery count limit. */
+    record Retries(long backoffMs, int attemptsMax) {}
+
+    /**
+     * @param sequence orders requests by their start
+     */
+    record Request(RecordId record, int deliveryCount, long sequence, boolean isProbe) {}
+
+    /** How to settle a record. RETURN spends no attempt. */
+    record Verdict(Action action, long delayMs) {
+        static final Verdict ACCEPT = new Verdict(Action.ACCEPT, QueueCommand.BY_SETTING);
+        static final Verdict RELEASE = new Verdict(Action.RELEASE, QueueCommand.BY_SETTING);
+        static final Verdict REJECT = new Verdict(Action.REJECT, QueueCommand.BY_SETTING);
+        static final Verdict RETURN = new Verdict(Action.RETURN, 0);
+    }
+
+    /** The sequences of a record's first and latest failed requests. */
+    private record Suspect(long first, long latest) {}
+
+    /** The failures since the last success that no record is known to have caused. */
+    private static final class Streak {
+        final Request first;
+        final long startMs;
+        boolean hasSeveralRecords;
+        boolean isUnavailable;
+        int failedProbes;
+        long nextProbeMs;
+
+        Streak(Request first, long startMs) {
+            this.first = first;
+            this.startMs = startMs;
+        }
+    }
+
+    private final int concurrencyMax;
+    private final LinkedHashMap<RecordId, Suspect> suspects = new LinkedHashMap<>();
+    private int concurrency;
+    private int inFlight;
+    private boolean isProbeInFlight;
+    private long nextSequence;
+    private long latestSuccess = -1;
+    private long heldUntilMs = Long.MIN_VALUE;
+    private @Nullable Streak streak;
+
+    DeliveryPolicy(int concurrencyMax) {
+        this.concurrencyMax = concurrencyMax;
+        this.concurrency = Math.min(concurrencyMax, CONCURRENCY_AT_START);
+    }
+
+    boolean isProbing() {
+        return streak != null && (streak.hasSeveralRecords || streak.isUnavailable);
+    }
+
+    /** Whether the endpoint has succeeded, and is not failing now. */
+    boolean isHealthy() {
+        return latestSuccess >= 0 && !isProbing();
+    }
+
+    /** No request starts before this time. */
+    long notBeforeMs() {
+        return streak != null && isProbing()
+                ? Math.max(heldUntilMs, streak.nextProbeMs)
+                : heldUntilMs;
+    }
+
+    boolean mayStart(long nowMs) {
+        return nowMs >= notBeforeMs()
+                && (isProbing()
+                        ? !isProbeInFlight && inFlight < concurrencyMax
+                        : inFlight < concurrency);
+    }
+
+    /** How many records to lock now, if that many are already waiting to be sent. */
+    int wanted(int waiting, long nowMs) {
+        if (isProbing() || nowMs < heldUntilMs) {
+            return waiting == 0 && mayStart(nowMs) ? 1 : 0;
+        }
+        int ahead = (isHealthy() ? PREFETCH_FACTOR : 1) * concurrency;
+        return waiting <= ahead / 2 ? ahead - waiting : 0;
+    }
+
+    Request start(RecordId record, int deliveryCount) {
+        inFlight++;
+        isProbeInFlight |= isProbing();
+        return new Request(record, deliveryCount, nextSequence++, isProbing());
+    }
+
+    Verdict finish(
+            Request request, Outcome outcome, long retryAfterMs, Retries retries, long nowMs) {
+        inFlight--;
+        isProbeInFlight &= !request.isProbe;
+        if (outcome == Outcome.DELIVERED) {
+            succeed(request);
+            return Verdict.ACCEPT;
+        }
+        if (outcome != Outcome.FAILED) {
+            concurrency = Math.max(1, concurrency / 2);
+            heldUntilMs = Math.max(heldUntilMs, nowMs + Math.min(retryAfterMs, DELAY_MS_MAX));
+        }
+        Suspect suspect = suspects.get(request.record);
+        boolean isCause =
+                suspect != null
+                        && (outcome == Outcome.FAILED
+                                ? suspect.first < latestSuccess
+                                : outcome == Outcome.OVERLOADED && suspect.latest < latestSuccess);
+        if (request.sequence > latestSuccess) {
+            extendStreak(request, outcome, isCause, nowMs);
+        }
+        if (outcome == Outcome.UNREACHABLE) {
+            return Verdict.RETURN;
+        }
+        if (outcome == Outcome.FAILED || outcome == Outcome.OVERLOADED) {
+            boolean isAlone = outcome == Outcome.FAILED && suspect != null && inFlight == 0;
+            // With that many failing records, some must be blamed without evidence, or none is.
+            boolean isRemembered = remember(request, suspect);
+            if (!isProbing() && (isCause || isAlone || !isRemembered)) {
+                return spendAttempt(request, retries);
+            }
+        }
+        // The delay grows, so that probes get past a series of bad records.
+        long outageMs = streak == null ? 0 : nowMs - streak.startMs;
+        return new Verdict(
+                Action.RETURN,
+                Math.clamp(Math.max(retries.backoffMs, outageMs / 2), DELAY_MS_MIN, DELAY_MS_MAX));
+    }
+
+    private void succeed(Request request) {
+        suspects.remove(request.record);
+        concurrency = Math.min(concurrencyMax, concurrency + 1);
+        latestSuccess = Math.max(latestSuccess, request.sequence);
+        if (streak != null && request.sequence > streak.first.sequence) {
+            streak = null;
+        }
+    }
+
+    private void extendStreak(Request request, Outcome outcome, boolean isCause, long nowMs) {
+        boolean isFirst = streak == null;
+        if (streak == null) {
+            if (isCause) {
+                return;
+            }
+            streak = new Streak(request, nowMs);
+        }
+        streak.isUnavailable =
+                switch (outcome) {
+                    case DELIVERED, FAILED -> false;
+                    case OVERLOADED -> streak.isUnavailable || !(isFirst || isCause);
+                    case THROTTLED, GONE, UNREACHABLE -> true;
+                };
+        streak.hasSeveralRecords |= !isCause && !request.record.equals(streak.first.record);
+        streak.failedProbes += request.isProbe ? 1 : 0;
+        streak.nextProbeMs = nowMs + PROBES.delayMs(streak.failedProbes + 1);
+    }
+
+    /** Returns false if there was no room, and then makes room for the next record. */
+    private boolean remember(Request request, @Nullable Suspect before) {
+        if (before == null && suspects.size() >= SUSPECTS_MAX) {
+            suspects.pollFirstEntry();
+            return false;
+        }
+        suspects.put(
+                request.record,
+                new Suspect(before == null ? request.sequence : before.first, request.sequence));
+        return true;
+    }
+
+    private Verdict spendAttempt(Request request, Retries retries) {
+        if (request.deliveryCount < retries.attemptsMax) {
+            return Verdict.RELEASE;
+        }
+        suspects.remove(request.record);
+        return Verdict.REJECT;
+    }
+}

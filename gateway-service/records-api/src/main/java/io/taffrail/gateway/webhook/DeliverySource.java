@@ -1,0 +1,148 @@
+package io.taffrail.gateway.webhook;
+
+import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.link.Receipt;
+import io.taffrail.gateway.link.Received;
+import io.taffrail.gateway.link.Received.Job;
+import io.taffrail.gateway.link.WorkQueue;
+import io.taffrail.gateway.memory.ReservedMemory;
+import io.taffrail.gateway.queue.QueueServices;
+import io.taffrail.gateway.queue.QueueWorker;
+import io.taffrail.gateway.stream.Encoding;
+import io.taffrail.gateway.stream.FetchedChunk;
+import io.taffrail.gateway.stream.Framing;
+import io.taffrail.gateway.webhook.DeliveryMemory.Reservation;
+import io.taffrail.gateway.webhook.DeliveryPolicy.Verdict;
+import io.taffrail.gateway.webhook.Sender.Message;
+import io.taffrail.protocol.records.CorruptBatchException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+
+/** Locks a webhook's records, and encodes those for which it has memory. One call at a time. */
+final class DeliverySource {
+
+    /** Also how long a killed gateway's records wait for its successor. */
+    static final long LOCK_MS = 30_000;
+
+    private static final int FETCH_BYTES = 256 * 1024;
+    private static final int DELIVERY_OVERHEAD_BYTES = 384;
+    private static final Encoding ENCODING = Encoding.auto(Framing.ELEMENT);
+
+    /**
+     * @param lockedMs a monotonic time, not later than the start of the lock
+     */
+    record Delivery(Job job, RecordId record, Message message, long lockedMs, Reservation memory) {}
+
+    private final QueueServices services;
+    private final WorkQueue queue;
+    private final String group;
+    private final DeliveryMemory.Account memory;
+    private final Settlements settlements;
+    private volatile long lackingBytes;
+
+    DeliverySource(
+            QueueServices services,
+            WorkQueue queue,
+            String group,
+            DeliveryMemory.Account memory,
+            Settlements settlements) {
+        this.services = services;
+        this.queue = queue;
+        this.group = group;
+        this.memory = memory;
+        this.settlements = settlements;
+    }
+
+    /** False while the record that last had to be returned would still not fit. */
+    boolean hasRoom(boolean isHealthy) {
+        return lackingBytes == 0 || memory.hasRoom(lackingBytes, isHealthy);
+    }
+
+    Answer<List<Delivery>> receive(int recordsMax, boolean isHealthy) throws InterruptedException {
+        try (ReservedMemory heap = services.memory().reading().takeToGoOn(FETCH_BYTES)) {
+            long lockedMs = services.stopwatchMs();
+            lackingBytes = 0;
+            return queue.receive(recordsMax, FETCH_BYTES, LOCK_MS)
+                    .join()
+                    .flatMap(received -> encode(received, lockedMs, isHealthy, heap));
+        }
+    }
+
+    private Answer<List<Delivery>> encode(
+            Received received, long lockedMs, boolean isHealthy, ReservedMemory heap) {
+        var encoder = new Encoder(lockedMs, isHealthy);
+        for (Received.Part part : received.parts()) {
+            try {
+                encoder.add(part, heap);
+            } catch (CorruptBatchException e) {
+                // The other locks are left to expire, so that the delivery limit applies.
+                if (encoder.deliveries.isEmpty()) {
+                    return Answer.refused(Read.corrupt(e));
+                }
+            }
+        }
+        return Answer.of(encoder.deliveries);
+    }
+
+    private final class Encoder {
+        final List<Delivery> deliveries = new ArrayList<>();
+        private final JsonBytes json = new JsonBytes(1024);
+        private final long lockedMs;
+        private final boolean isHealthy;
+
+        Encoder(long lockedMs, boolean isHealthy) {
+            this.lockedMs = lockedMs;
+            this.isHealthy = isHealthy;
+        }
+
+        void add(Received.Part part, ReservedMemory heap) throws CorruptBatchException {
+            List<Job> left = part.jobs();
+            Receipt first =
+                    Objects.requireNonNull(Receipt.decode(left.getFirst().receipt(), group));
+            String idPrefix =
+                    "msg_"
+                            + first.topicId().toString().replace("-", "")
+                            + "_"
+                            + first.partition()
+                            + "_";
+            Read.Records all = part.batches();
+            while (!left.isEmpty() && lackingBytes == 0) {
+                FetchedChunk chunk =
+                        FetchedChunk.of(
+                                new Read.Records(
+                                        all.partition(),
+                                        all.fetched(),
+                                        left.getFirst().offset(),
+                                        all.nextOffset()),
+                                services.schemas());
+                heap.adjust(Math.max(heap.bytes(), chunk.heapBytes()));
+                BitSet records = QueueWorker.recordsOf(left, chunk);
+                var jobs = left.iterator();
+                chunk.encode(ENCODING, records, json, () -> take(jobs.next(), idPrefix));
+                left = left.subList(records.cardinality(), left.size());
+            }
+            left.forEach(job -> settlements.add(job.receipt(), Verdict.RETURN));
+        }
+
+        private void take(Job job, String idPrefix) {
+            long bytes = json.size() + DELIVERY_OVERHEAD_BYTES;
+            Reservation reserved = memory.take(bytes, isHealthy);
+            if (reserved == null) {
+                lackingBytes = bytes;
+                settlements.add(job.receipt(), Verdict.RETURN);
+            } else {
+                var record = new RecordId(job.partition(), job.offset());
+                // Without the comma that follows an array element.
+                byte[] body = Arrays.copyOf(json.array(), json.size() - 1);
+                var message = new Message(idPrefix + job.offset(), record, body);
+                deliveries.add(new Delivery(job, record, message, lockedMs, reserved));
+            }
+            json.clear();
+        }
+    }
+}

@@ -1,0 +1,231 @@
+package io.taffrail.gateway.webhook;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.taffrail.kernel.access.Webhook;
+import io.taffrail.kernel.runtime.Clock;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.classic.methods.HttpPost;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.utils.DateUtils;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.io.entity.HttpEntityWrapper;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.util.TimeValue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Signs and sends requests. The minimal client has no redirects, retries, cookies, proxies or
+ * decompression, and connects only to addresses that the allow-list has just checked. Thread-safe.
+ */
+final class Sender implements AutoCloseable {
+
+    /** For a whole request, including the connection and the response's body. */
+    static final int TIMEOUT_MS = 15_000;
+
+    private static final int CONNECT_TIMEOUT_S = 5;
+    private static final int IDLE_S = 30;
+    private static final int KEPT_BYTES = 200;
+
+    /** A longer body is not read to its end, and the connection is closed instead. */
+    private static final int DISCARDED_BYTES_MAX = 64 * 1024;
+
+    private static final int HEADERS_MAX = 64;
+    private static final int HEADER_BYTES_MAX = 8 * 1024;
+
+    /**
+     * @param id stays the same across the attempts of a record
+     * @param record null for a test
+     */
+    record Message(String id, @Nullable RecordId record, byte[] body) {}
+
+    private final Clock clock;
+    private final CloseableHttpClient client;
+    private final ScheduledThreadPoolExecutor timers =
+            new ScheduledThreadPoolExecutor(
+                    1, Thread.ofPlatform().name("webhook-timeouts").daemon().factory());
+
+    /**
+     * @param connectionsMax at least the number of requests in flight, so that none waits
+     */
+    Sender(AllowList targets, AllowList.Resolver resolver, int connectionsMax, Clock clock) {
+        this.clock = clock;
+        PoolingHttpClientConnectionManager pool =
+                PoolingHttpClientConnectionManagerBuilder.create()
+                        .setDnsResolver(new CheckedResolver(targets, resolver))
+                        .setHappyEyeballsEnabled(false)
+                        .setMaxConnTotal(connectionsMax)
+                        .setMaxConnPerRoute(connectionsMax)
+                        .setConnectionFactory(
+                                ManagedHttpClientConnectionFactory.builder()
+                                        .http1Config(
+                                                Http1Config.custom()
+                                                        .setMaxHeaderCount(HEADERS_MAX)
+                                                        .setMaxLineLength(HEADER_BYTES_MAX)
+                                                        .build())
+                                        .build())
+                        .setDefaultConnectionConfig(
+                                ConnectionConfig.custom()
+                                        .setConnectTimeout(CONNECT_TIMEOUT_S, TimeUnit.SECONDS)
+                                        .setValidateAfterInactivity(500, TimeUnit.MILLISECONDS)
+                                        .setTimeToLive(5, TimeUnit.MINUTES)
+                                        .build())
+                        .build();
+        this.client = HttpClients.createMinimal(pool);
+        timers.setRemoveOnCancelPolicy(true);
+        var _ =
+                timers.scheduleWithFixedDelay(
+                        () -> pool.closeIdle(TimeValue.ofSeconds(IDLE_S)),
+                        IDLE_S,
+                        IDLE_S,
+                        TimeUnit.SECONDS);
+    }
+
+    /** Blocks a virtual thread, which an interrupt ends. The caller has checked the URL. */
+    Attempt send(URI url, List<Webhook.Secret> secrets, Message message) {
+        long startMs = clock.nowMs();
+        long startNs = clock.nanoTime();
+        long timestampS = startMs / 1_000;
+        var post = new HttpPost(url);
+        post.addHeader("User-Agent", "Taffrail");
+        post.addHeader("webhook-id", message.id);
+        post.addHeader("webhook-timestamp", timestampS);
+        post.addHeader(
+                "webhook-signature",
+                Secrets.sign(
+                        Secrets.active(secrets, startMs), message.id, timestampS, message.body));
+        var body = new Body(message.body);
+        post.setEntity(body);
+        // Closing a TLS socket can block, which must not delay other timeouts.
+        Future<?> timeout =
+                timers.schedule(
+                        () -> Thread.startVirtualThread(post::cancel),
+                        TIMEOUT_MS,
+                        TimeUnit.MILLISECONDS);
+        Integer status = null;
+        String error = null;
+        String text = "";
+        long retryAfterMs = 0;
+        try (ClassicHttpResponse response = client.executeOpen(HttpHost.create(url), post, null)) {
+            status = response.getCode();
+            Header retryAfter = response.getFirstHeader("Retry-After");
+            if (retryAfter != null && (status == 429 || status == 503)) {
+                retryAfterMs = retryAfterMs(retryAfter.getValue(), clock.nowMs());
+            }
+            if (response.getEntity() != null) {
+                InputStream content = response.getEntity().getContent();
+                text = new String(content.readNBytes(KEPT_BYTES), UTF_8);
+                if (content.skip(DISCARDED_BYTES_MAX) == DISCARDED_BYTES_MAX
+                        || content.read() >= 0) {
+                    post.cancel();
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            // The status decides, even if the rest of the response is lost.
+            error = status != null ? null : describe(e, post.isCancelled(), body.isSent);
+        } finally {
+            timeout.cancel(false);
+        }
+        Outcome withoutStatus = body.isSent ? Outcome.OVERLOADED : Outcome.UNREACHABLE;
+        return new Attempt(
+                message.id,
+                message.record,
+                startMs,
+                clock.nanoTime() - startNs,
+                status == null ? withoutStatus : Outcome.ofStatus(status),
+                status,
+                error,
+                text,
+                retryAfterMs);
+    }
+
+    /** Seconds or an HTTP date; 0 for anything else. */
+    static long retryAfterMs(String value, long nowMs) {
+        if (value.matches("\\d{1,12}")) {
+            return Long.parseLong(value) * 1_000;
+        }
+        Instant date = DateUtils.parseStandardDate(value);
+        return date == null ? 0 : Math.max(0, date.toEpochMilli() - nowMs);
+    }
+
+    private static String describe(Exception failure, boolean isTimedOut, boolean isSent) {
+        if (isTimedOut) {
+            return "the endpoint did not respond within " + TIMEOUT_MS + " ms";
+        }
+        if (isSent) {
+            return "the connection ended without a valid HTTP response";
+        }
+        return switch (failure) {
+            case UnknownHostException e -> String.valueOf(e.getMessage());
+            case SSLException e -> "the TLS handshake failed: " + e.getMessage();
+            default -> "the connection failed: " + failure.getMessage();
+        };
+    }
+
+    @Override
+    public void close() {
+        timers.shutdownNow();
+        client.close(CloseMode.IMMEDIATE);
+    }
+
+    /** Remembers whether the endpoint may have seen the record. */
+    private static final class Body extends HttpEntityWrapper {
+        private static final ContentType JSON = ContentType.create("application/json");
+
+        boolean isSent;
+
+        Body(byte[] bytes) {
+            super(new ByteArrayEntity(bytes, JSON));
+        }
+
+        @Override
+        public void writeTo(OutputStream out) throws IOException {
+            isSent = true;
+            super.writeTo(out);
+        }
+    }
+
+    private record CheckedResolver(AllowList targets, AllowList.Resolver resolver)
+            implements DnsResolver {
+
+        @Override
+        public List<InetSocketAddress> resolve(String host, int port) throws UnknownHostException {
+            return targets.addresses(host, port, resolver).stream()
+                    .map(address -> new InetSocketAddress(address, port))
+                    .toList();
+        }
+
+        @Override
+        public InetAddress[] resolve(String host) throws UnknownHostException {
+            return targets.addresses(host, -1, resolver).toArray(InetAddress[]::new);
+        }
+
+        @Override
+        public String resolveCanonicalHostname(String host) {
+            return host;
+        }
+    }
+}

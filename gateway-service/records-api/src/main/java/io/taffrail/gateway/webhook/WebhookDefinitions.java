@@ -1,0 +1,213 @@
+package io.taffrail.gateway.webhook;
+
+import io.taffrail.gateway.link.Accounts;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.ClusterAdmin;
+import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
+import io.taffrail.gateway.link.ClusterAdmin.Done;
+import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
+import io.taffrail.gateway.link.WorkQueue;
+import io.taffrail.gateway.queue.QueueServices;
+import io.taffrail.kernel.access.Access;
+import io.taffrail.kernel.access.AccessChange.ChangeWebhook;
+import io.taffrail.kernel.access.Caller;
+import io.taffrail.kernel.access.Webhook;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.ShareConfigs;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores and deletes webhooks together with their queues, for callers that are already authorized.
+ * Calls block. The queue comes first and goes last, so a failure leaves no webhook without it.
+ */
+public final class WebhookDefinitions {
+
+    private static final long METADATA_WAIT_MS = 5_000;
+    private static final int ATTEMPTS = 10;
+    private static final short CLUSTER_DEFAULT = -1;
+
+    private final WebhookWorkers workers;
+    private final QueueServices services;
+
+    public WebhookDefinitions(WebhookWorkers workers) {
+        this.workers = workers;
+        this.services = workers.services().queues();
+    }
+
+    /** The requested settings of a new webhook, and defaults for those that its group lacks. */
+    public List<ConfigChange> withDefaults(Webhook.Id id, List<ConfigChange> requested) {
+        MetadataImage image = services.metadata().image();
+        int attempts =
+                ShareConfigs.DELIVERY_LIMIT.clamp(ATTEMPTS, EffectiveConfigs.ofCluster(image));
+        Map<String, String> defaults = new TreeMap<>();
+        defaults.put(ShareConfigs.DELIVERY_LIMIT.key(), Integer.toString(attempts));
+        defaults.put(ShareConfigs.RETRY_BACKOFF_MS, "5000");
+        defaults.put(ShareConfigs.RETRY_BACKOFF_MAX_MS, "3600000");
+        defaults.put(ShareConfigs.ORDERING, "key");
+        defaults.put(ShareConfigs.ISOLATION_LEVEL, "read_committed");
+        defaults.put(ShareConfigs.DEAD_LETTER_TOPIC, deadLetterTopic());
+        defaults.keySet().removeAll(image.configs(ConfigResource.group(id.group())).keySet());
+        requested.forEach(each -> defaults.remove(each.name()));
+        List<ConfigChange> all = new ArrayList<>(requested);
+        defaults.forEach((name, value) -> all.add(new ConfigChange(name, value)));
+        return all;
+    }
+
+    /** All webhooks share it, so its dead letters do not contain their records. */
+    private String deadLetterTopic() {
+        var configs = EffectiveConfigs.ofCluster(services.metadata().image());
+        return configs.brokerValue(ShareConfigs.DEAD_LETTER_PREFIX).value().strip() + "webhooks";
+    }
+
+    /** Checks the settings without applying them. */
+    public Answer<Done> validate(Webhook.Id id, List<ConfigChange> changes, Caller caller) {
+        return configure(id, changes, caller, true);
+    }
+
+    /** Creates or replaces a webhook, on behalf of its creator. */
+    public Answer<Done> put(Webhook webhook, @Nullable Webhook before, List<ConfigChange> changes) {
+        Webhook.Id id = webhook.id();
+        Caller caller = webhook.creator();
+        return configure(id, changes, caller, false)
+                .flatMap(_ -> createDeadLetterTopic(changes, caller))
+                .map(_ ->
+                        await(image ->
+                                areSet(changes, image.configs(ConfigResource.group(id.group())))))
+                .flatMap(_ -> queue(id, caller))
+                .flatMap(queue -> queue.create().join())
+                .flatMap(_ -> store(id, webhook, before, caller));
+    }
+
+    /** The settings determine where a new queue starts. */
+    private static boolean areSet(List<ConfigChange> changes, Map<String, String> stored) {
+        return changes.stream()
+                .allMatch(each -> each.value() == null || stored.containsKey(each.name()));
+    }
+
+    private Answer<Done> configure(
+            Webhook.Id id, List<ConfigChange> changes, Caller caller, boolean isDryRun) {
+        return changes.isEmpty()
+                ? Answer.of(Done.DONE)
+                : admin(caller)
+                        .alterConfigs(ConfigResource.group(id.group()), changes, isDryRun)
+                        .join();
+    }
+
+    private Answer<Done> createDeadLetterTopic(List<ConfigChange> changes, Caller caller) {
+        String name = deadLetterTopic();
+        if (!changes.contains(new ConfigChange(ShareConfigs.DEAD_LETTER_TOPIC, name))
+                || services.metadata().image().topic(name) != null) {
+            return Answer.of(Done.DONE);
+        }
+        var topic =
+                new NewTopic(
+                        name,
+                        1,
+                        CLUSTER_DEFAULT,
+                        Map.of(),
+                        Map.of(ShareConfigs.DEAD_LETTER_ENABLE, "true"));
+        Answer<Done> created = admin(caller).createTopic(topic, false).join();
+        return ignoring(created, Rejection.TOPIC_ALREADY_EXISTS);
+    }
+
+    /**
+     * Replaces only the definition, and waits until this gateway's metadata shows the change.
+     *
+     * @param webhook null deletes it
+     */
+    public Answer<Done> store(
+            Webhook.Id id, @Nullable Webhook webhook, @Nullable Webhook before, Caller caller) {
+        UUID replaced = before == null ? null : before.revision();
+        Answer<Done> result =
+                new Accounts(services.metadata(), services.cluster())
+                        .change(caller, new ChangeWebhook(id, webhook, replaced))
+                        .join();
+        if (result instanceof Answer.Given<Done>) {
+            awaitReplaced(id, before);
+        }
+        return result;
+    }
+
+    /** Waits briefly until this gateway's metadata no longer has that definition. */
+    public void awaitReplaced(Webhook.Id id, @Nullable Webhook before) {
+        var _ = await(image -> !Objects.equals(image.access().webhooks().get(id), before));
+    }
+
+    private Done await(Predicate<MetadataImage> isApplied) {
+        var _ = services.metadata().await(isApplied, METADATA_WAIT_MS).join();
+        return Done.DONE;
+    }
+
+    /** To be called on the webhook's gateway, whose worker would otherwise recreate the queue. */
+    public Answer<Done> delete(Webhook webhook, Caller caller) {
+        Webhook.Id id = webhook.id();
+        return store(id, null, webhook, caller)
+                .flatMap(_ -> {
+                    workers.awaitStopped(id);
+                    return deleteQueue(id, caller)
+                            .fold(
+                                    Answer::of,
+                                    why ->
+                                            Answer.refused(
+                                                    why.reason(),
+                                                    "%s was deleted, but its group %s remains: %s"
+                                                            .formatted(
+                                                                    id,
+                                                                    id.group(),
+                                                                    why.message())));
+                });
+    }
+
+    private Answer<Done> deleteQueue(Webhook.Id id, Caller caller) {
+        List<ConfigChange> unset =
+                services
+                        .metadata()
+                        .image()
+                        .configs(ConfigResource.group(id.group()))
+                        .keySet()
+                        .stream()
+                        .map(name -> new ConfigChange(name, null))
+                        .toList();
+        Answer<Done> deleted = queue(id, caller).flatMap(queue -> queue.delete().join());
+        return ignoring(deleted, Rejection.UNKNOWN_TOPIC_OR_PARTITION, Rejection.GROUP_ID_NOT_FOUND)
+                .flatMap(_ -> {
+                    // If this fails, only the name of an empty group remains.
+                    var _ =
+                            services.cluster()
+                                    .groupDirectory(Access.toEverything(caller))
+                                    .delete(id.group())
+                                    .join();
+                    return configure(id, unset, caller, false);
+                })
+                // The next PUT must not take these settings for those of an existing group.
+                .map(_ ->
+                        await(image -> image.configs(ConfigResource.group(id.group())).isEmpty()));
+    }
+
+    private static Answer<Done> ignoring(Answer<Done> result, Rejection... reasons) {
+        return result instanceof Answer.Refused<Done>(Rejected why)
+                        && List.of(reasons).contains(why.reason())
+                ? Answer.of(Done.DONE)
+                : result;
+    }
+
+    private Answer<WorkQueue> queue(Webhook.Id id, Caller caller) {
+        return services.directory()
+                .map(queues -> queues.of(id.topic(), id.group(), Access.toEverything(caller)));
+    }
+
+    private ClusterAdmin admin(Caller caller) {
+        return services.cluster().admin(Access.toEverything(caller));
+    }
+}

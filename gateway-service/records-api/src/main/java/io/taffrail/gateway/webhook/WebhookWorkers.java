@@ -1,0 +1,244 @@
+package io.taffrail.gateway.webhook;
+
+import io.taffrail.gateway.json.IsoTime;
+import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.WorkQueue;
+import io.taffrail.gateway.webhook.Sender.Message;
+import io.taffrail.kernel.access.Webhook;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.api.CoordinatorShards;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a worker for each webhook whose group this gateway coordinates. Ownership needs no fencing:
+ * while two gateways overlap, the queue's locks keep them from sending the same record.
+ * Thread-safe.
+ */
+public final class WebhookWorkers implements AutoCloseable {
+
+    private static final int TESTS_MAX = 32;
+    private static final long STOP_WAIT_MS = 4_000;
+
+    /** What a worker is started for. It follows changes of secrets and settings itself. */
+    private record Assignment(String url, long authorizedMs, @Nullable UUID topicId) {}
+
+    private record Running(Assignment assignment, WebhookWorker worker, AttemptLog attempts) {}
+
+    private final WebhookServices services;
+    private final Map<Webhook.Id, Running> running = new HashMap<>();
+    private final Map<WebhookWorker, Webhook.Id> stopping = new ConcurrentHashMap<>();
+    private final Semaphore tests = new Semaphore(TESTS_MAX);
+    private final Object senderLock = new Object();
+    private volatile @Nullable Sender sender;
+    private MetadataImage followed = MetadataImage.EMPTY;
+    private boolean isClosed;
+
+    public WebhookWorkers(WebhookServices services) {
+        this.services = services;
+    }
+
+    public WebhookServices services() {
+        return services;
+    }
+
+    /** The gateway that delivers the webhook, or {@link PartitionImage#NO_COORDINATOR}. */
+    public static int owner(Webhook.Id id, MetadataImage image) {
+        PartitionImage shard = CoordinatorShards.shardOf(id.group(), image);
+        return shard == null ? PartitionImage.NO_COORDINATOR : shard.coordinator();
+    }
+
+    /** Starts and stops workers to match the current metadata. It does not block. */
+    public synchronized void follow() {
+        MetadataImage image = services.queues().metadata().image();
+        if (isClosed
+                || image == followed
+                || !(services.queues().directory()
+                        instanceof Answer.Given<WorkQueue.Directory>(WorkQueue.Directory queues))) {
+            return;
+        }
+        followed = image;
+        Map<Webhook.Id, Running> before = new HashMap<>(running);
+        running.clear();
+        for (Webhook webhook : image.access().webhooks().values()) {
+            if (owner(webhook.id(), image) != services.nodeId()) {
+                continue;
+            }
+            TopicImage topic = image.topic(webhook.id().topic());
+            var assignment =
+                    new Assignment(
+                            webhook.url(),
+                            webhook.authorizedMs(),
+                            topic == null ? null : topic.id());
+            Running known = before.get(webhook.id());
+            if (known != null && known.assignment.equals(assignment)) {
+                running.put(webhook.id(), known);
+                before.remove(webhook.id());
+            } else {
+                AttemptLog attempts = known == null ? new AttemptLog() : known.attempts;
+                running.put(
+                        webhook.id(),
+                        new Running(assignment, start(webhook, queues, attempts), attempts));
+            }
+        }
+        before.forEach(this::stop);
+    }
+
+    private WebhookWorker start(Webhook webhook, WorkQueue.Directory queues, AttemptLog attempts) {
+        var conditions =
+                new Conditions(
+                        webhook,
+                        services.queues().metadata()::image,
+                        services.rights(),
+                        services.targets());
+        URI url = URI.create(webhook.url());
+        var worker =
+                new WebhookWorker(
+                        webhook,
+                        services,
+                        queues,
+                        conditions,
+                        message -> send(url, conditions.secrets(), message, attempts));
+        worker.start();
+        return worker;
+    }
+
+    private void stop(Webhook.Id id, Running old) {
+        stopping.put(old.worker, id);
+        var _ = old.worker.stop().thenRun(() -> stopping.remove(old.worker));
+    }
+
+    private Attempt send(
+            URI url, List<Webhook.Secret> secrets, Message message, AttemptLog attempts) {
+        Attempt attempt = sender().send(url, secrets, message);
+        // A request that was cancelled is no failure of the endpoint.
+        if (!Thread.currentThread().isInterrupted()) {
+            attempts.add(attempt);
+            services.onAttempt().accept(attempt);
+        }
+        return attempt;
+    }
+
+    /** Created by the first request, so that a gateway without webhooks does not load it. */
+    private Sender sender() {
+        Sender known = sender;
+        if (known != null) {
+            return known;
+        }
+        synchronized (senderLock) {
+            known = sender;
+            if (known == null) {
+                int connectionsMax =
+                        (int) (services.memory().bytesMax() / DeliveryMemory.REQUEST_BYTES)
+                                + Webhook.COUNT_MAX
+                                + TESTS_MAX;
+                known =
+                        new Sender(
+                                services.targets(),
+                                services.resolver(),
+                                connectionsMax,
+                                services.queues().clock());
+                sender = known;
+            }
+            return known;
+        }
+    }
+
+    private synchronized Answer<Running> find(Webhook.Id id) {
+        follow();
+        Running found = running.get(id);
+        return found != null
+                ? Answer.of(found)
+                : Answer.refused(
+                        Rejection.COORDINATOR_NOT_AVAILABLE,
+                        id + " is moving to another gateway: retry");
+    }
+
+    public Answer<WebhookStatus> status(Webhook.Id id) {
+        return find(id).map(found -> found.worker.status());
+    }
+
+    public synchronized long count(WebhookStatus.State state) {
+        return running.values().stream()
+                .filter(each -> each.worker.status().state() == state)
+                .count();
+    }
+
+    /** The newest first. */
+    public Answer<List<Attempt>> attempts(Webhook.Id id) {
+        return find(id).map(found -> found.attempts.newestFirst());
+    }
+
+    /** Sends a request that belongs to no record, and waits for its result. */
+    public Answer<Attempt> test(Webhook webhook) {
+        URI url = URI.create(webhook.url());
+        String objection = services.targets().objection(url);
+        if (objection != null) {
+            return Answer.refused(Rejection.POLICY_VIOLATION, objection);
+        }
+        if (!tests.tryAcquire()) {
+            return Answer.refused(
+                    Rejection.THROTTLING_QUOTA_EXCEEDED,
+                    "this gateway has reached its limit of %d test requests in flight: retry"
+                            .formatted(TESTS_MAX));
+        }
+        try {
+            var body = new JsonBytes(256).ascii("{\"test\":true,\"topic\":");
+            body.string(webhook.id().topic())
+                    .ascii(",\"partition\":-1,\"offset\":-1,\"timestamp\":");
+            new IsoTime().write(body, services.queues().clock().nowMs());
+            body.ascii(",\"key\":null,\"value\":null,\"headers\":{}}");
+            String id = "test_" + UUID.randomUUID().toString().replace("-", "");
+            var message = new Message(id, null, body.toByteArray());
+            return find(webhook.id())
+                    .map(found -> send(url, webhook.secrets(), message, found.attempts));
+        } finally {
+            tests.release();
+        }
+    }
+
+    /** Waits briefly until a deleted webhook's worker no longer uses its queue. */
+    public void awaitStopped(Webhook.Id id) {
+        follow();
+        await(
+                stopping.entrySet().stream()
+                        .filter(each -> each.getValue().equals(id))
+                        .map(Map.Entry::getKey)
+                        .toList());
+    }
+
+    private static void await(List<WebhookWorker> workers) {
+        CompletableFuture.allOf(
+                        workers.stream()
+                                .map(WebhookWorker::stop)
+                                .toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, STOP_WAIT_MS, TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            isClosed = true;
+            running.forEach(this::stop);
+            running.clear();
+        }
+        await(List.copyOf(stopping.keySet()));
+        Sender used = sender;
+        if (used != null) {
+            used.close();
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.taffrail.gateway.webhook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class DeliveryMemoryTest {
+
+    private static final int BYTES_MAX = 1_000_000;
+
+    private final DeliveryMemory memory = new DeliveryMemory(BYTES_MAX);
+    private final DeliveryMemory.Account fast = memory.open();
+    private final List<DeliveryMemory.Account> others =
+            Stream.generate(memory::open).limit(99).toList();
+
+    private static long takeAll(DeliveryMemory.Account account, boolean isHealthy) {
+        long bytes = 0;
+        while (account.take(1_000, isHealthy) != null) {
+            bytes += 1_000;
+        }
+        return bytes;
+    }
+
+    @Test
+    void slowEndpointsLeaveAWebhookItsOwnPartAndTheTotalIsLimited() {
+        others.forEach(each -> takeAll(each, true));
+
+        assertThat(takeAll(fast, true)).isEqualTo(BYTES_MAX / 2 / 100);
+        assertThat(memory.takenBytes()).isEqualTo(BYTES_MAX);
+    }
+
+    @Test
+    void failingEndpointsLeaveSharedMemoryToHealthyOnes() {
+        others.forEach(each -> takeAll(each, false));
+
+        assertThat(takeAll(fast, true)).isGreaterThan(BYTES_MAX / 8);
+    }
+
+    @Test
+    void aRecordAboveTheLimitFitsAloneAndClosingReleasesIt() {
+        assertThat(fast.take(2 * BYTES_MAX, true)).isNotNull();
+        assertThat(others.getFirst().take(2 * BYTES_MAX, true)).isNull();
+
+        fast.close();
+
+        assertThat(memory.takenBytes()).isZero();
+    }
+}

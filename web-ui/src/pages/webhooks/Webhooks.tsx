@@ -1,0 +1,63 @@
+import { useQuery } from "@tanstack/react-query";
+import { getRouteApi } from "@tanstack/react-router";
+import { readWebhooks, type Webhook } from "../../api/webhooks";
+import { Empty, PageHead, Panel } from "../../design/Panel";
+import { failureOf, Pending } from "../../design/Pending";
+import { Status } from "../../design/Status";
+import { type Column, Table } from "../../design/Table";
+import { count, plural } from "../../format/numbers";
+import { WebhookPanel } from "./WebhookPanel";
+import styles from "./Webhooks.module.css";
+import { pending, webhookSignal } from "./webhookState";
+
+const REFRESH_MS = 3_000;
+
+const route = getRouteApi("/webhooks");
+
+const COLUMNS: Column<Webhook>[] = [
+  { key: "name", title: "Webhook", width: "minmax(140px, 1fr)", cell: (row) => <b>{row.name}</b> },
+  { key: "topic", title: "Topic", width: "minmax(140px, 1fr)", cell: (row) => row.topic },
+  { key: "state", title: "State", width: "110px", cell: (row) => <Status signal={webhookSignal(row)}>{row.state}</Status> },
+  { key: "pending", title: "Pending", width: "90px", numeric: true, cell: (row) => count(pending(row)) },
+  { key: "delivered", title: "Delivered", width: "90px", numeric: true, cell: (row) => count(row.queue?.accepted) },
+  { key: "dead", title: "Dead letters", width: "110px", numeric: true, cell: (row) => count(row.queue?.dead_lettered) },
+  { key: "url", title: "URL", width: "minmax(220px, 2fr)", cell: (row) => <span className="soft" title={row.url}>{row.url}</span> },
+];
+
+/** The webhooks of all topics that the user may describe. */
+export function Webhooks() {
+  const search = route.useSearch();
+  const navigate = route.useNavigate();
+  const found = useQuery({ queryKey: ["webhooks"], queryFn: ({ signal }) => readWebhooks(signal), refetchInterval: REFRESH_MS });
+  if (found.data === undefined || failureOf(found) !== null) return <Pending of={found} rows={8} />;
+  const webhooks = found.data;
+  const failing = webhooks.filter((each) => webhookSignal(each) === "bad").length;
+  const chosen = webhooks.find(({ topic, name }) => topic === search.topic && name === search.name);
+  return (
+    <>
+      <PageHead title="Webhooks">
+        {plural(webhooks.length, "webhook")}
+        {failing > 0 && ` · ${failing} failing`}
+      </PageHead>
+      <div className={styles.page}>
+        <Panel flush>
+          <Table
+            label="Webhooks"
+            columns={COLUMNS}
+            count={webhooks.length}
+            rowAt={(index) => webhooks[index]}
+            keyAt={(index) => webhooks[index]?.group ?? index}
+            onRow={({ topic, name }) => void navigate({ search: { topic, name } })}
+            isMarked={(row) => row === chosen}
+            empty={
+              <Empty title="No webhooks yet">
+                Add the endpoint to <code>taffrail.gateway.webhook-targets</code>, and then run <code>taffrail webhook set TOPIC NAME URL</code>.
+              </Empty>
+            }
+          />
+        </Panel>
+        {chosen !== undefined && <WebhookPanel key={chosen.group} webhook={chosen} />}
+      </div>
+    </>
+  );
+}
