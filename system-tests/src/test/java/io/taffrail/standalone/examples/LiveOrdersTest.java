@@ -1,0 +1,17 @@
+package io.taffrail.standalone.examples;
+
+import io.taffrail.standalone.Node;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("system")
+@Tag("swarm")
+class LiveOrdersTest {
+
+    @Test
+    void everyCommandPrintsWhatTheReadmeSays() throws Exception {
+        try (var example = Example.copy("live-orders", Node.shared())) {
+            example.followReadme();
+        }
+    }
+}
