@@ -1,5 +1,5 @@
 import { Connection } from "./connection.js";
-import { ConnectionError, TaffrailError } from "./errors.js";
+import { ConnectionError, LockLostError, TaffrailError } from "./errors.js";
 import { type Gateways, responseError } from "./gateways.js";
 import { backoffMs, sleep, within } from "./timing.js";
 
@@ -52,6 +52,8 @@ export async function* connections(gateways: Gateways, signal: AbortSignal | und
     // A deleted topic may be recreated, and a rejected token may have expired.
     if (error.status === 404) canRetry = hasSubscribed && isInTime;
     if (error.status === 401) canRetry = gateways.credentials.canRenew && !wasRejected;
+    // A gateway ends the subscription of a worker that was stalled until its locks expired.
+    canRetry ||= error instanceof LockLostError;
     wasRejected = error.status === 401;
     if (!canRetry) throw error;
     gateways.onRetry?.(error);

@@ -312,6 +312,19 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
     assert.deepEqual(events, ["start 1", true, "LockLostError", "start 2"]);
   });
 
+  it("subscribes again after a stall in which all its locks expired", async (test) => {
+    const { topic, connect, proxy, write, stop, signal } = await setUp(test);
+    await write(["job"]);
+    const retries = [];
+    const onRetry = (error) => {
+      retries.push(error);
+      proxy.state = "up";
+    };
+    const handler = () => (retries.length === 0 ? (proxy.state = "mute") : stop.abort());
+    await connect({ onRetry, silenceMs: 60_000 }).work(topic, topic, handler, { concurrency: 2, lockMs: 1000, signal, onError() {} });
+    assert.ok(retries[0] instanceof LockLostError);
+  });
+
   it("settles over HTTP when its connection is lost", async (test) => {
     const { topic, connect, proxy, write, queue, stop, signal } = await setUp(test, { silenceMs: 2000 });
     await write(["job"]);

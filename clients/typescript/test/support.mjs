@@ -36,7 +36,7 @@ export async function proxyTo(url, test) {
   const target = new URL(url);
   const sockets = new Set();
   const proxy = {
-    /** `up`; `down` closes new connections; `frozen` forwards nothing; `lossy` closes instead of the next response. */
+    /** `up`; `down` closes new connections; `frozen` forwards nothing; `mute` forwards only to the client; `lossy` closes instead of the next response. */
     state: "up",
     sent: "",
     received: "",
@@ -53,7 +53,7 @@ export async function proxyTo(url, test) {
       from.on("error", () => {}).on("close", () => proxy.state === "frozen" || to.end());
       from.on("data", (bytes) => {
         if (proxy.state === "lossy" && from === gateway) return proxy.cut();
-        if (proxy.state === "frozen") return;
+        if (proxy.state === "frozen" || (proxy.state === "mute" && from === client)) return;
         proxy[log] += bytes.toString("latin1");
         to.write(bytes);
       });
