@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutionException;
@@ -18,8 +19,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Processes a topic with the share consumers of a new group, and prints {@code records_per_s=…}. A
@@ -40,6 +43,7 @@ public final class QueueLoad {
     private final AtomicLong confirmed = new AtomicLong();
     private final CyclicBarrier joined;
 
+    private volatile @Nullable Exception failure;
     private volatile long startNs;
     private volatile long endNs;
     private volatile long uncounted;
@@ -91,6 +95,7 @@ public final class QueueLoad {
     private void configureGroup() throws ExecutionException, InterruptedException {
         List<AlterConfigOp> changes = new ArrayList<>();
         changes.add(set("share.auto.offset.reset", "earliest"));
+        changes.add(set("share.partition.max.record.locks", "4000"));
         if (keys > 0) {
             changes.add(set("share.ordering", "key"));
         }
@@ -114,7 +119,10 @@ public final class QueueLoad {
         var bytes = new ByteArrayDeserializer();
         try (var consumer = new KafkaShareConsumer<>(settings, bytes, bytes)) {
             consumer.subscribe(List.of(options.text("topic")));
+            consumer.setAcknowledgementCommitCallback(this::onConfirmed);
             processBatch(consumer);
+            // A worker that waits must hold no locks.
+            consumer.commitSync();
             joined.await();
             while (confirmed.get() < records) {
                 processBatch(consumer);
@@ -128,19 +136,25 @@ public final class QueueLoad {
         long deadlineNs = System.nanoTime() + STALL_NS_MAX;
         var polled = consumer.poll(POLL);
         while (polled.isEmpty() && confirmed.get() < records) {
-            if (System.nanoTime() > deadlineNs) {
-                throw new IllegalStateException("stalled at " + confirmed + " of " + records);
+            if (failure != null || System.nanoTime() > deadlineNs) {
+                throw new IllegalStateException(
+                        "stopped at " + confirmed + " of " + records, failure);
             }
             polled = consumer.poll(POLL);
         }
         polled.forEach(record -> process(record.value()));
-        for (var failure : consumer.commitSync().values()) {
-            if (failure.isPresent()) {
-                throw failure.get();
-            }
+    }
+
+    /** Each poll acknowledges the records of the previous one. */
+    private void onConfirmed(
+            Map<TopicIdPartition, Set<Long>> offsets, @Nullable Exception failure) {
+        if (failure != null) {
+            this.failure = failure;
+            return;
         }
-        long total = confirmed.addAndGet(polled.count());
-        if (total >= records && total - polled.count() < records) {
+        int count = offsets.values().stream().mapToInt(Set::size).sum();
+        long total = confirmed.addAndGet(count);
+        if (total >= records && total - count < records) {
             endNs = System.nanoTime();
         }
     }
