@@ -1,9 +1,9 @@
 import type { ClientFrame, ServerFrame } from "./api.js";
-import { ConnectionError, errorOf, TaffrailError } from "./errors.js";
+import { AuthenticationError, ConnectionError, errorOf, TaffrailError } from "./errors.js";
 import type { Gateways } from "./gateways.js";
 import { parseJson, stringifyJson } from "./json.js";
 import { NodeSocket } from "./node-socket.js";
-import { sleep } from "./timing.js";
+import { backoffMs, sleep } from "./timing.js";
 
 /** Silence is counted in timer ticks, so that a blocked or suspended program does not mistake its own pause for it. */
 const SILENT_TICKS_MAX = 4;
@@ -106,12 +106,18 @@ export class Connection {
   }
 
   async #renewTokens({ credentials }: Gateways): Promise<void> {
-    while (true) {
-      await sleep(Math.min(credentials.renewInMs, DAY_MS), this.closed);
+    for (let failures = 0; ; ) {
+      await sleep(Math.min(credentials.renewInMs + (failures && backoffMs(failures)), DAY_MS), this.closed);
       if (this.closed.aborted) return;
-      // After a failure, the current token serves until the gateway rejects it.
-      const token = await credentials.token().catch(() => undefined);
-      if (token && token !== this.token && !this.closed.aborted) this.send({ type: "auth", id: AUTH_ID, token: (this.token = token) });
+      try {
+        const token = (await credentials.token())!;
+        failures = 0;
+        if (token !== this.token && !this.closed.aborted) this.send({ type: "auth", id: AUTH_ID, token: (this.token = token) });
+      } catch (error) {
+        if (error instanceof AuthenticationError) this.close(error);
+        // After another failure, the current token serves until the gateway rejects it.
+        failures++;
+      }
     }
   }
 }

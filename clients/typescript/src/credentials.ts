@@ -51,7 +51,8 @@ export class Credentials {
     if (!result) throw new ConnectionError(`the token function did not return within ${this.#timeoutMs} ms`);
     const token: unknown = typeof result.value === "object" ? result.value?.token : result.value;
     if (typeof token !== "string" || !/^\s*[\w.~+/=-]+\s*$/.test(token)) {
-      throw new AuthenticationError("the token is malformed: pass a token, an API key or the response of POST /tokens");
+      // A function that has worked before is most likely returning the error response of a server.
+      throw new (this.#token ? ConnectionError : AuthenticationError)("the token is malformed: pass a token, an API key or the response of POST /tokens");
     }
     this.#renewAtMs = Date.now() + Math.max(RENEWAL_MS_MIN, lifetimeMs(token) * RENEWAL_SHARE);
     return (this.#token = token.trim());

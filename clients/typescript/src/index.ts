@@ -1,7 +1,8 @@
 import type { AppendedRecord } from "./api.js";
 import { bufferSize } from "./credit.js";
 import { type ClientOptions, Gateways } from "./gateways.js";
-import { type NewRecord, type ProduceOptions, Producer } from "./producer.js";
+import type { NewRecord } from "./new-record.js";
+import { type ProduceOptions, Producer } from "./producer.js";
 import { type SubscribeOptions, Subscription } from "./subscription.js";
 import { type TableOptions, tableVersions } from "./table.js";
 import { type JobHandler, work, type WorkOptions } from "./worker.js";

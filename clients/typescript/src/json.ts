@@ -18,11 +18,17 @@ export function parseJson(text: string): unknown {
   return marked === text ? parsed : JSON.parse(marked, (_, value) => (typeof value === "string" && value.startsWith(mark) ? BigInt(value.slice(mark.length)) : value));
 }
 
-/** Like `JSON.stringify`, but writes a bigint as an integer, and rejects NaN and infinity instead of writing null. */
+/** Types whose content `JSON.stringify` drops. */
+const OPAQUE = /^\[object (Map|Set|Promise|Blob|File|ArrayBuffer|DataView)]$/;
+
+/** Like `JSON.stringify`, but writes a bigint as an integer, and rejects what it would replace with `null` or `{}`, such as NaN and a `Map`. */
 export function stringifyJson(data: unknown): string {
   let mark: string | undefined;
-  const text = JSON.stringify(data, (name, value) => {
+  const text = JSON.stringify(data, function (this: Record<string, unknown>, name, value) {
     if (typeof value === "number" && !Number.isFinite(value)) throw new TypeError(`field "${name}" is ${value}, which JSON cannot represent: use a finite number`);
+    if (value === null && this[name] instanceof Date) throw new TypeError(`field "${name}" is an invalid date: use a valid one`);
+    const opaque = typeof value === "object" && OPAQUE.exec(Object.prototype.toString.call(value));
+    if (opaque) throw new TypeError(`field "${name}" has the type ${opaque[1]}, which JSON cannot represent: use an object, an array or a string`);
     return typeof value === "bigint" ? `${(mark ??= randomId())}${value}` : value;
   });
   return mark ? text.replace(new RegExp(`"${mark}(-?\\d+)"`, "g"), "$1") : text;

@@ -1,10 +1,8 @@
-import type { AppendedRecord, BatchResults, RecordEnvelope } from "./api.js";
+import type { AppendedRecord, BatchResults } from "./api.js";
 import { TaffrailError } from "./errors.js";
 import type { Gateways } from "./gateways.js";
-import { base64, randomId, stringifyJson } from "./json.js";
-
-/** A string is stored as text, a `Uint8Array` as bytes, and anything else as JSON. A null value is a tombstone. */
-export type NewRecord = Omit<RecordEnvelope, "topic"> & { value: unknown };
+import { randomId } from "./json.js";
+import { line, type NewRecord } from "./new-record.js";
 
 export interface ProduceOptions {
   /** Makes the call safe to repeat, even after the program restarts. Such a call has its own request. */
@@ -36,7 +34,7 @@ export class Producer {
   produce(topic: string, records: readonly NewRecord[], { idempotencyKey: key }: ProduceOptions): Promise<AppendedRecord[]> {
     return new Promise((resolve, reject) => {
       if (typeof topic !== "string" || !/^(?!\.\.?$)[\w.-]+$/.test(topic)) throw new TypeError(`invalid topic name "${topic}": use letters, digits, ".", "_" and "-"`);
-      if (key !== undefined && !/^[ -~]{1,255}$/.test(key)) throw new TypeError(`invalid idempotencyKey "${key}": use 1 to 255 printable ASCII characters`);
+      if (key !== undefined && (typeof key !== "string" || !/^[ -~]{1,255}$/.test(key))) throw new TypeError(`invalid idempotencyKey "${key}": use a string of 1 to 255 printable ASCII characters`);
       if (records.length === 0) return resolve([]);
       const call = { lines: records.map(line).join(""), count: records.length, key, deadlineMs: Date.now() + this.#gateways.timeoutMs, resolve, reject };
       const calls = this.#waiting.get(topic);
@@ -54,11 +52,12 @@ export class Producer {
   }
 
   async #send(topic: string, calls: Call[]): Promise<void> {
-    const first = calls[0]!;
+    // The newest call has the latest deadline, and must not fail before it.
+    const last = calls.at(-1)!;
     try {
-      const headers = { "Content-Type": "application/x-ndjson", "Idempotency-Key": first.key ?? randomId() };
+      const headers = { "Content-Type": "application/x-ndjson", "Idempotency-Key": last.key ?? randomId() };
       const body = calls.map((call) => call.lines).join("");
-      const { results } = await this.#gateways.post<BatchResults>(`topics/${topic}/records?mode=record`, body, headers, first.deadlineMs, calls.length === 1);
+      const { results } = await this.#gateways.post<BatchResults>(`topics/${topic}/records?mode=record`, body, headers, last.deadlineMs, calls.length === 1);
       for (const call of calls) call.resolve(results.splice(0, call.count).map((result) => ({ topic, ...result }) as AppendedRecord));
     } catch (error) {
       if (calls.length === 1 || !mayBeCausedByOneCall(error)) return calls.forEach((call) => call.reject(error));
@@ -80,12 +79,3 @@ function batchLength(calls: Call[]): number {
   const end = calls.findIndex((call) => call.key || (records += call.count) > BATCH_RECORDS_MAX || (characters += call.lines.length) > BATCH_CHARACTERS_MAX);
   return end < 0 ? calls.length : Math.max(1, end);
 }
-
-function line(record: NewRecord): string {
-  // The gateway would store a record with a key and no value as a tombstone.
-  if (record?.value === undefined || typeof record.value === "function") throw new TypeError("the record has no value: pass { value }, with null for a tombstone");
-  const headers = record.headers && Object.fromEntries(Object.entries(record.headers).map(([name, value]) => [name, data(value)]));
-  return `${stringifyJson({ ...record, key: data(record.key), value: data(record.value), headers })}\n`;
-}
-
-const data = (value: unknown) => (value instanceof Uint8Array ? { base64: base64(value) } : value);

@@ -5,7 +5,10 @@ import type { Gateways } from "./gateways.js";
 import { Membership } from "./membership.js";
 import { connections } from "./reconnect.js";
 import { type ConsumedRecord, formats, ID } from "./records.js";
-import { within } from "./timing.js";
+import { sleep, within } from "./timing.js";
+
+/** How long a group member processes buffered records before it lets the event loop run. */
+const BUSY_MS_MAX = 100;
 
 export interface SubscribeOptions extends StreamOptions {
   /** `latest` (the default), `earliest`, `-100`, a time, a duration such as `10m`, or a saved `position`. */
@@ -30,6 +33,8 @@ export class Subscription<V = unknown> implements AsyncIterable<ConsumedRecord<V
 
   /** @internal */
   constructor(gateways: Gateways, topics: string[], options: SubscribeOptions) {
+    // A saved position stays valid until a record has been received.
+    if (!options.group && String(options.from).includes("=")) this.#resume = options.from;
     this.#records = this.#read(gateways, topics, options, bufferSize(options));
   }
 
@@ -54,19 +59,22 @@ export class Subscription<V = unknown> implements AsyncIterable<ConsumedRecord<V
   }
 
   async *#read(gateways: Gateways, topics: string[], options: SubscribeOptions, buffer: number): AsyncGenerator<ConsumedRecord<V>, void> {
-    const { signal, from, partitions, group, filter, isolation, onReset } = options;
-    let onCaughtUp = options.onCaughtUp;
+    const { signal, partitions, group, filter, isolation, onReset } = options;
+    let { from: start, onCaughtUp } = options;
+    let pausedAtMs = performance.now();
     for await (const connection of connections(gateways, signal)) {
       const member = group ? new Membership(connection) : undefined;
       const consumed = creditFor(connection, buffer);
       const ack = member && "manual";
-      connection.send({ type: "subscribe", id: ID, topics, partitions, from, resume: this.#resume, group, ack, filter, isolation, format: formats(options), credit: buffer });
+      connection.send({ type: "subscribe", id: ID, topics, partitions, from: start, resume: this.#resume, group, ack, filter, isolation, format: formats(options), credit: buffer });
       // A member stays connected to commit the record in progress.
       if (!member) signal?.addEventListener("abort", () => connection.close(), { signal: connection.closed });
       try {
         for (let frame; (frame = await connection.next()); ) {
           // A later token is not adopted here: it would hide a reset whose frame is lost with the connection.
           if (frame.type === "subscribed") this.#resume ??= frame.resume;
+          // The start is committed now. A partition without a commit is therefore new, and has only later records.
+          if (frame.type === "assigned" && (start ?? "latest") === "latest") start = "earliest";
           if (frame.type === "caught_up") {
             onCaughtUp?.();
             onCaughtUp = undefined;
@@ -86,6 +94,11 @@ export class Subscription<V = unknown> implements AsyncIterable<ConsumedRecord<V
             this.#commit = member && (() => member.commit(record));
             yield record as ConsumedRecord<V>;
             void member?.commit(record);
+            // A loop without I/O would otherwise hold back commits and pongs until the gateway drops the member.
+            if (member && performance.now() - pausedAtMs > BUSY_MS_MAX) {
+              await sleep(0);
+              pausedAtMs = performance.now();
+            }
             if (signal?.aborted) return;
           }
           this.#partway = undefined;

@@ -1,16 +1,15 @@
 import type { WorkQueueRecord } from "./api.js";
 import type { Connection } from "./connection.js";
-import { LockLostError, requireRange } from "./errors.js";
+import { requireRange } from "./errors.js";
 import type { Gateways } from "./gateways.js";
+import { keepLock } from "./lock.js";
 import { connections } from "./reconnect.js";
 import { formats, ID, type ReadOptions } from "./records.js";
 import { type Settlement, Settlements } from "./settlements.js";
-import { sleep } from "./timing.js";
 
 const LOCK_MS_MAX = 12 * 3_600_000;
+const DELAY_MS_MAX = 7 * 24 * 3_600_000;
 const REASON_LENGTH_MAX = 500;
-/** One renewal can fail before the lock expires. */
-const RENEWALS_PER_LOCK = 3;
 
 export type Job<V = unknown> = Omit<WorkQueueRecord, "value"> & { value: V };
 
@@ -31,12 +30,12 @@ export class RejectJob extends Error {
   override name = "RejectJob";
 }
 
-/** Throw it from a handler to retry the job after this delay, instead of the group's backoff. */
+/** Throw it from a handler to retry the job after this delay of up to 7 days, instead of the group's backoff. */
 export class RetryJob extends Error {
   override name = "RetryJob";
 
   constructor(readonly delayMs: number) {
-    super(`retry after ${requireRange("delayMs", delayMs, 0, Number.MAX_SAFE_INTEGER)} ms`);
+    super(`retry after ${requireRange("delayMs", delayMs, 0, DELAY_MS_MAX)} ms`);
   }
 }
 
@@ -50,21 +49,12 @@ export async function work<V>(gateways: Gateways, topic: string, group: string, 
   const running = new Set<Promise<void>>();
   let current: Connection | undefined;
 
-  async function renew(receipts: string[], finished: AbortSignal, lock: AbortController): Promise<void> {
-    while (!lock.signal.aborted) {
-      await sleep(lockMs / RENEWALS_PER_LOCK, finished);
-      if (finished.aborted) return;
-      await settlements.settle({ type: "renew", receipts, lock_ms: lockMs }).catch((error) => {
-        if (error instanceof LockLostError && !finished.aborted) lock.abort(error);
-      });
-    }
-  }
-
-  async function run(job: Job<V>): Promise<void> {
+  async function run(job: Job<V>, connection: Connection): Promise<void> {
     const receipts = [job.receipt];
     const finished = new AbortController();
     const lock = new AbortController();
-    void renew(receipts, finished.signal, lock);
+    const renew = () => settlements.settle({ type: "renew", receipts, lock_ms: lockMs });
+    void keepLock(renew, lockMs, connection.closed, finished.signal).then((error) => error && lock.abort(error));
     let settlement: Settlement = { type: "ack", receipts };
     const errors: unknown[] = [];
     try {
@@ -88,7 +78,7 @@ export async function work<V>(gateways: Gateways, topic: string, group: string, 
       for (let frame; (frame = await connection.next()); ) {
         if (frame.type !== "records") continue;
         for (const job of frame.records as Job<V>[]) {
-          const done: Promise<void> = run(job).finally(() => {
+          const done: Promise<void> = run(job, connection).finally(() => {
             running.delete(done);
             if (!options.signal?.aborted) current?.send({ type: "credit", id: ID, records: 1 });
           });

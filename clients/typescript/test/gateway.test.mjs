@@ -89,6 +89,28 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
     assert.deepEqual(records[0].headers, { h: "v" });
   });
 
+  it("stores an ArrayBuffer and the values of a header list as bytes, and takes headers from a Map", async (test) => {
+    const { topic, client } = await setUp(test);
+    const bytes = Uint8Array.of(255, 0);
+    await client.produce(topic, [{ value: bytes.buffer, header_list: [["h", bytes]] }, { value: 1, headers: new Map([["h", "v"]]) }]);
+    const records = await take(client.subscribe(topic, { from: "earliest" }), 2);
+    assert.deepEqual(valuesOf(records), [{ base64: "/wA=" }, 1]);
+    assert.deepEqual(records.map((record) => record.headers), [{ h: { base64: "/wA=" } }, { h: "v" }]);
+  });
+
+  it("retries a call for its whole timeout when it shares a request with older ones", async (test) => {
+    const { topic, client, proxy } = await setUp(test, { timeoutMs: 1000 });
+    proxy.cut("down");
+    const failureTime = () => client.produce(topic, { value: 1 }).catch(() => Date.now());
+    const calls = [failureTime()];
+    await Promise.resolve();
+    calls.push(failureTime());
+    const startMs = Date.now() + 500;
+    await until(() => Date.now() >= startMs);
+    calls.push(failureTime());
+    assert.ok((await Promise.all(calls))[2] >= startMs + 1000);
+  });
+
   it("reports errors by type", async (test) => {
     const { topic, client, connect, proxy } = await setUp(test);
     await assert.rejects(take(client.subscribe("missing"), 1), NotFoundError);
@@ -177,6 +199,46 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
     assert.deepEqual(retries, []);
   });
 
+  it("retries when the token function returns an error response", async (test) => {
+    const { topic, connect, retries, write, signal } = await setUp(test);
+    const hasRetried = () => retries.some((error) => /token is malformed/.test(error.message));
+    let calls = 0;
+    const token = () => {
+      if (calls++ === 0) return admin("POST", "/tokens", { topic, expires_in: 2 });
+      return hasRetried() ? key : { status: 503 };
+    };
+    const reader = collect(connect({ token }).subscribe(topic, { from: "earliest", signal }));
+    await Promise.race([until(hasRetried), reader.done]);
+    await write([1]);
+    await reader.has(1);
+    assert.deepEqual(reader.values, [1]);
+  });
+
+  it("stops at the first renewal that throws an AuthenticationError", async (test) => {
+    const { topic, connect } = await setUp(test);
+    let calls = 0;
+    const token = () => (calls++ === 0 ? admin("POST", "/tokens", { topic, expires_in: 4 }) : Promise.reject(new AuthenticationError("signed out")));
+    await assert.rejects(take(connect({ token }).subscribe(topic), 1), /signed out/);
+    assert.equal(calls, 2);
+  });
+
+  it("keeps a saved position until it receives a record", async (test) => {
+    const { topic, client, connect, create, proxy, write } = await setUp(test);
+    await write(["old"]);
+    const first = client.subscribe(topic, { from: "earliest" });
+    await take(first, 1);
+    const from = first.position;
+    await admin("DELETE", `~/topics/${topic}`);
+    await create();
+    const lost = client.subscribe(topic, { from });
+    await assert.rejects(take(lost, 1), PositionLostError);
+    assert.equal(lost.position, from);
+    proxy.cut("down");
+    const unconnected = connect({ timeoutMs: 0 }).subscribe(topic, { from });
+    await assert.rejects(take(unconnected, 1), ConnectionError);
+    assert.equal(unconnected.position, from);
+  });
+
   it("reports that retention has overtaken it", async (test) => {
     const { topic, client, write } = await setUp(test);
     await write(range(5));
@@ -220,6 +282,32 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
       stop.abort();
     }
     assert.deepEqual(valuesOf(await take(member(), 1)), [4]);
+  });
+
+  it("lets the event loop run while a member without I/O works through its buffer", async (test) => {
+    const { topic, client, write } = await setUp(test);
+    await write(range(100));
+    let hasRun = false;
+    for await (const { value } of client.subscribe(topic, { group: topic, from: "earliest" })) {
+      if (value === 5) setImmediate(() => (hasRun = true));
+      if (hasRun) break;
+      assert.ok(value < 99, "the event loop was blocked");
+      for (const endMs = Date.now() + 10; Date.now() < endMs; );
+    }
+  });
+
+  it("misses nothing in a group when a partition is added before its first record", async (test) => {
+    const { topic, client, proxy, write, signal } = await setUp(test);
+    await write(["before"]);
+    let isLive = false;
+    const reader = collect(client.subscribe(topic, { group: topic, signal, onCaughtUp: () => (isLive = true) }));
+    await until(() => isLive);
+    proxy.cut("down");
+    await admin("PATCH", `~/topics/${topic}`, { partitions_count: 2 });
+    await write(["new partition"], { partition: 1 });
+    proxy.state = "up";
+    await reader.has(1);
+    assert.deepEqual(reader.values, ["new partition"]);
   });
 
   it("shares the partitions of a group, and takes them back", async (test) => {
@@ -312,6 +400,23 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
     assert.deepEqual(events, ["start 1", true, "LockLostError", "start 2"]);
   });
 
+  for (const [situation, state, lockMs] of [["no gateway responds to its renewal", "frozen", 1000], ["its connection closes long before the next renewal", "up", 3_600_000]]) {
+    it(`signals a lost lock when ${situation}`, async (test) => {
+      const { topic, connect, proxy, write, stop, signal } = await setUp(test);
+      await write(["job"]);
+      let reason;
+      const handler = async (_, lock) => {
+        proxy.cut(state);
+        await until(() => lock.aborted).catch(() => {});
+        reason = lock.reason;
+        proxy.cut();
+        stop.abort();
+      };
+      await connect({ silenceMs: 600_000 }).work(topic, topic, handler, { lockMs, signal, onError() {} });
+      assert.ok(reason instanceof LockLostError);
+    });
+  }
+
   it("subscribes again after a stall in which all its locks expired", async (test) => {
     const { topic, connect, proxy, write, stop, signal } = await setUp(test);
     await write(["job"]);
@@ -321,7 +426,8 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
       proxy.state = "up";
     };
     const handler = () => (retries.length === 0 ? (proxy.state = "mute") : stop.abort());
-    await connect({ onRetry, silenceMs: 60_000 }).work(topic, topic, handler, { concurrency: 2, lockMs: 1000, signal, onError() {} });
+    // The gateway ends only a subscription that has credit left, and a redelivery of the job can use some.
+    await connect({ onRetry, silenceMs: 60_000 }).work(topic, topic, handler, { concurrency: 10, lockMs: 1000, signal, onError() {} });
     assert.ok(retries[0] instanceof LockLostError);
   });
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { it } from "node:test";
 import { gzipSync } from "node:zlib";
-import { parseJson, stringifyJson, Taffrail } from "../dist/client.js";
+import { parseJson, RetryJob, stringifyJson, Taffrail } from "../dist/client.js";
 
 const GZIPPED_BYTES_MAX = 10_000;
 const script = readFileSync(new URL("../dist/client.js", import.meta.url));
@@ -35,6 +35,20 @@ it("writes bigints as integers, and rejects numbers that JSON lacks", () => {
   assert.throws(() => stringifyJson({ total: NaN }), /"total" is NaN/);
 });
 
+it("rejects a record that would be stored empty or as a tombstone", async () => {
+  const client = new Taffrail("http://localhost:0", { timeoutMs: 0 });
+  const cases = [
+    [new Date(NaN), /"value" is an invalid date/],
+    [Symbol("s"), /has no value/],
+    [new Map([["a", 1]]), /"value" has the type Map/],
+    [{ tags: new Set(["a"]) }, /"tags" has the type Set/],
+    [Promise.resolve(1), /"value" has the type Promise/],
+    [new Blob(["a"]), /"value" has the type Blob/],
+  ];
+  for (const [value, message] of cases) await assert.rejects(client.produce("t", { key: "k", value }), { name: "TypeError", message });
+  assert.equal(stringifyJson([new Date(0), null]), '["1970-01-01T00:00:00.000Z",null]');
+});
+
 it("rejects invalid arguments before it connects", async () => {
   assert.throws(() => new Taffrail([]), /at least one URL/);
   assert.throws(() => new Taffrail("localhost:8080"), /invalid gateway URL localhost:8080: use http/);
@@ -45,4 +59,6 @@ it("rejects invalid arguments before it connects", async () => {
   await assert.rejects(client.produce("t", { key: "k" }), /has no value/);
   await assert.rejects(client.produce("t", { value: Infinity }), /"value" is Infinity/);
   await assert.rejects(client.produce("../t", { value: 1 }), /invalid topic name/);
+  await assert.rejects(client.produce("t", { value: 1 }, { idempotencyKey: 0 }), /invalid idempotencyKey "0": use a string/);
+  assert.throws(() => new RetryJob(604_800_001), /delayMs is 604800001: use an integer from 0 to 604800000/);
 });
