@@ -29,7 +29,7 @@ class AlertsTest {
     private static final String[] SETTINGS = {
         "--taffrail.alerts.topic=alerts",
         "--taffrail.alerts.delay=0s",
-        "--taffrail.alerts.lag=billing=1s,mailers=1s"
+        "--taffrail.alerts.lag=billing=1s,mailers=1s,audit=1s"
     };
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -55,32 +55,42 @@ class AlertsTest {
             admin.alterConsumerGroupOffsets("billing", Map.of(jobs, new OffsetAndMetadata(0)))
                     .all()
                     .get();
-            awaitStatuses("group_lag", "firing");
-            awaitStatuses("queue_lag", "firing");
+            awaitStatuses("group_lag", "billing", "firing");
+            awaitStatuses("queue_lag", "mailers", "firing");
 
-            services.broker();
+            services.broker().admin().close();
+            admin.createTopics(List.of(new NewTopic("remote", Map.of(0, List.of(2))))).all().get();
+            call("POST", "/topics/remote/records", "entry");
+            admin.alterConsumerGroupOffsets(
+                            "audit",
+                            Map.of(new TopicPartition("remote", 0), new OffsetAndMetadata(0)))
+                    .all()
+                    .get();
+            awaitStatuses("group_lag", "audit", "firing");
             services.stopLast();
-            awaitStatuses("broker_down", "firing");
+            awaitStatuses("broker_down", "2", "firing");
 
             services.stopLast();
             gateway = services.gateway(SETTINGS).httpAddresses().getLast();
             admin.alterConsumerGroupOffsets("billing", Map.of(jobs, new OffsetAndMetadata(1)))
                     .all()
                     .get();
-            awaitStatuses("group_lag", "firing", "resolved");
-            awaitStatuses("queue_lag", "firing");
+            awaitStatuses("group_lag", "billing", "firing", "resolved");
+            awaitStatuses("queue_lag", "mailers", "firing");
 
             JsonNode job = call("POST", "/topics/jobs/queues/mailers/receive?wait=30s", "");
             call(
                     "POST",
                     "/topics/jobs/queues/mailers/ack",
                     "{\"receipts\":[" + job.at("/records/0/receipt") + "]}");
-            awaitStatuses("queue_lag", "firing", "resolved");
-            awaitStatuses("broker_down", "firing");
+            awaitStatuses("queue_lag", "mailers", "firing", "resolved");
+            awaitStatuses("broker_down", "2", "firing");
+            // Its partition is offline, so its lag is unknown.
+            awaitStatuses("group_lag", "audit", "firing");
         }
     }
 
-    private void awaitStatuses(String type, String... statuses) {
+    private void awaitStatuses(String type, String subject, String... statuses) {
         await().atMost(WAIT)
                 .untilAsserted(() ->
                         assertThat(
@@ -90,6 +100,10 @@ class AlertsTest {
                                                 .map(record -> record.get("value"))
                                                 .filter(alert ->
                                                         alert.path("type").asString().equals(type))
+                                                .filter(alert ->
+                                                        alert.path("subject")
+                                                                .asString()
+                                                                .equals(subject))
                                                 .map(alert -> alert.get("status").asString()))
                                 .as(type)
                                 .containsExactly(statuses));

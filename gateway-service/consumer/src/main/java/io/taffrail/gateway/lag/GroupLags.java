@@ -6,6 +6,8 @@ import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /**
  * How far groups are behind in each partition that they read or have committed: in records, and in
@@ -38,7 +41,24 @@ public final class GroupLags {
      * @param bounds of all partitions
      * @param readsLeftOut how many times were not read because there were too many
      */
-    public record Round(Map<String, List<Lag>> groups, LogBounds bounds, int readsLeftOut) {}
+    public record Round(Map<String, List<Lag>> groups, LogBounds bounds, int readsLeftOut) {
+
+        /** The names of the groups that read an existing partition whose bounds are unknown. */
+        public Set<String> partlyMeasured(Collection<GroupProgress> asked, MetadataImage image) {
+            return asked.stream()
+                    .filter(group ->
+                            group.partitions().stream().anyMatch(each -> isMissing(each, image)))
+                    .map(GroupProgress::group)
+                    .collect(Collectors.toSet());
+        }
+
+        private boolean isMissing(TopicPartition partition, MetadataImage image) {
+            TopicImage topic = image.topic(partition.topic());
+            return topic != null
+                    && topic.partition(partition.partition()) != null
+                    && (bounds.start(partition) == null || bounds.end(partition) == null);
+        }
+    }
 
     /** All lags of a group; those of deleted topics are left out. Refused when one is not known. */
     public CompletableFuture<Answer<List<Lag>>> of(GroupProgress group) {

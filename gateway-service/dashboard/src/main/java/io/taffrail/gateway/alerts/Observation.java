@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 /**
  * The problems at one time.
  *
- * @param isMeasured false for a problem that could not be checked, whose absence means nothing
+ * @param isMeasured false for a problem whose absence means nothing: it could not be checked, or
+ *     another one hides it
  */
 public record Observation(List<Alert> present, Predicate<Alert> isMeasured) {
 

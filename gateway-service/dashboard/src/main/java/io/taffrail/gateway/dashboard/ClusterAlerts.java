@@ -32,7 +32,7 @@ record ClusterAlerts(ClusterViewBuilder views, LagThresholds thresholds) {
         if (groups != null) {
             groups.groups().values().forEach(group -> addLag(group, present));
         }
-        return new Observation(present, this::isMeasured);
+        return new Observation(present, alert -> isMeasured(alert) && !isHidden(alert, present));
     }
 
     private static Alert alert(Finding finding) {
@@ -69,11 +69,12 @@ record ClusterAlerts(ClusterViewBuilder views, LagThresholds thresholds) {
 
     private boolean isMeasured(Alert alert) {
         String subject = alert.subject();
+        GroupSnapshot groups = views.groups();
         return switch (alert.id().split("/", 2)[0]) {
             case "controller" -> views.quorum().hasLeader();
             case "silent", "refused", "disk", "strays", "compactor", "compaction" ->
                     isSampled(subject);
-            case "group", "lag" -> isGroupMeasured(subject);
+            case "group", "lag" -> groups != null && isGroupMeasured(alert, groups);
             default -> true;
         };
     }
@@ -84,12 +85,42 @@ record ClusterAlerts(ClusterViewBuilder views, LagThresholds thresholds) {
                 .allMatch(node -> views.brokers().of(node.id()) != null);
     }
 
-    private boolean isGroupMeasured(@Nullable String name) {
-        GroupSnapshot groups = views.groups();
-        if (groups == null) {
-            return false;
-        }
+    /** The dashboard omits some problems of a broker while it has a worse one. */
+    static boolean isHidden(Alert alert, List<Alert> present) {
+        String worse =
+                switch (alert.type()) {
+                    case "disk_almost_full" -> "refused/" + alert.subject();
+                    case "replicas_behind" -> "down/" + alert.subject();
+                    default -> null;
+                };
+        return worse != null && present.stream().anyMatch(each -> each.id().equals(worse));
+    }
+
+    private boolean isGroupMeasured(Alert alert, GroupSnapshot groups) {
+        String name = alert.subject();
         GroupEntry group = name == null ? null : groups.groups().get(name);
-        return group == null || (group.isMeasured() && group.seconds() != null);
+        return group == null
+                || (group.isMeasured()
+                        && !groups.partlyMeasured().contains(name)
+                        && !mayContinue(alert.type(), group, thresholds));
+    }
+
+    /**
+     * The dashboard shows one problem per group, drops an abandoned group after an hour, and needs
+     * a minute to find a stuck one. None of that means that the group has recovered.
+     */
+    static boolean mayContinue(String type, GroupEntry group, LagThresholds thresholds) {
+        Double seconds = group.seconds();
+        if (seconds == null
+                || group.lags().stream().anyMatch(lag -> lag.seconds(group.atMs()) == null)) {
+            return true;
+        }
+        boolean isBehind = seconds >= GroupFindings.LAG_S_MIN;
+        return switch (type) {
+            case "group_without_members" -> isBehind && group.members() == 0;
+            case "group_behind" -> isBehind && thresholds.ms(group.name()) == null;
+            case "group_stuck" -> group.lags().stream().anyMatch(group::mayBeStuck);
+            default -> false;
+        };
     }
 }

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
@@ -25,11 +26,13 @@ import org.jspecify.annotations.Nullable;
  * @param groups by name
  * @param worst the partitions with the highest lag, the highest first
  * @param worstOfTopic the highest lag in each topic that has one
+ * @param partlyMeasured the groups whose lags omit a partition that is unavailable
  */
 record GroupSnapshot(
         Map<String, GroupEntry> groups,
         List<WorstLag> worst,
         Map<String, TopicLag> worstOfTopic,
+        Set<String> partlyMeasured,
         long atMs) {
 
     private static final int WORST_MAX = 10;
@@ -118,6 +121,16 @@ record GroupSnapshot(
                     && description.owner(lag.partition()) != null;
         }
 
+        /** Also true before the partition has been watched for long enough to tell. */
+        boolean mayBeStuck(Lag lag) {
+            PartitionPace pace = paces.get(lag.partition());
+            return pace != null
+                    && pace.readPerS() == 0
+                    && lag.records() > 0
+                    && description != null
+                    && description.owner(lag.partition()) != null;
+        }
+
         long stillSinceMs(Lag lag) {
             PartitionPace pace = paces.get(lag.partition());
             return pace == null ? atMs : pace.stillSinceMs();
@@ -164,6 +177,7 @@ record GroupSnapshot(
             List<Listed> listed,
             Map<String, Standing> standings,
             Map<String, List<Lag>> lags,
+            Set<String> partlyMeasured,
             List<GroupRebalances> rebalances,
             long nowMs) {
         Map<String, GroupRebalances> rebalancesOf = new HashMap<>();
@@ -203,7 +217,7 @@ record GroupSnapshot(
                             Rounding.tenths(one.seconds())));
         }
         List<WorstLag> worst = lagging.stream().limit(WORST_MAX).map(GroupSnapshot::worst).toList();
-        return new GroupSnapshot(groups, worst, ofTopic, nowMs);
+        return new GroupSnapshot(groups, worst, ofTopic, partlyMeasured, nowMs);
     }
 
     private static Stream<GroupLag> lagging(GroupEntry group) {

@@ -164,6 +164,8 @@ final class GroupSnapshots {
                                                     listed,
                                                     standings,
                                                     round.groups(),
+                                                    round.partlyMeasured(
+                                                            progress, metadata.image()),
                                                     rebalances,
                                                     clock.nowMs()));
                 });

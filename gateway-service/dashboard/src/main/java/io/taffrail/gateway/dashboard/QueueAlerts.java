@@ -14,36 +14,85 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Finds the queues whose oldest unfinished record exceeds their group's lag threshold. */
-public record QueueAlerts(
-        WorkQueue.Directory queues, Access access, LagThresholds thresholds, Clock clock) {
+public final class QueueAlerts {
 
     private static final String TYPE = "queue_lag";
+    private static final long WAIT_MS = 1_000;
+    private static final Observation UNKNOWN =
+            new Observation(List.of(), alert -> !alert.type().equals(TYPE));
 
-    /** Blocks. */
+    private record Check(
+            WorkQueue.Listed queue,
+            long thresholdMs,
+            CompletableFuture<Answer<List<QueueResult>>> counts) {}
+
+    private final WorkQueue.Directory queues;
+    private final Access access;
+    private final LagThresholds thresholds;
+    private final Clock clock;
+    private CompletableFuture<?> round = CompletableFuture.completedFuture(null);
+    private volatile Observation last = UNKNOWN;
+
+    public QueueAlerts(
+            WorkQueue.Directory queues, Access access, LagThresholds thresholds, Clock clock) {
+        this.queues = queues;
+        this.access = access;
+        this.thresholds = thresholds;
+        this.clock = clock;
+    }
+
+    /**
+     * Returns the previous result while a measurement is slow, because offline partitions must not
+     * delay the alert about their broker. Used by one thread.
+     */
     public Observation observe() {
+        if (round.isDone()) {
+            round = CompletableFuture.runAsync(() -> last = measure(), Thread::startVirtualThread);
+        }
+        var _ = round.copy().completeOnTimeout(null, WAIT_MS, TimeUnit.MILLISECONDS).join();
+        return last;
+    }
+
+    private Observation measure() {
         List<Alert> present = new ArrayList<>();
         if (thresholds.msByGroup().isEmpty()) {
             return new Observation(present, _ -> true);
         }
         if (!(queues.list(access).join()
                 instanceof Answer.Given<List<WorkQueue.Listed>>(var all))) {
-            return new Observation(present, alert -> !alert.type().equals(TYPE));
+            return UNKNOWN;
         }
-        Set<String> unmeasured = new HashSet<>();
+        // All at once: each request for an offline partition takes seconds.
+        List<Check> checks = new ArrayList<>();
         for (WorkQueue.Listed queue : all) {
             Long thresholdMs = thresholds.ms(queue.group());
-            if (thresholdMs != null && !check(queue, thresholdMs, present)) {
-                unmeasured.add(id(queue));
+            if (thresholdMs != null) {
+                checks.add(
+                        new Check(
+                                queue,
+                                thresholdMs,
+                                queues.of(queue.topic(), queue.group(), access).counts()));
+            }
+        }
+        Set<String> unmeasured = new HashSet<>();
+        for (Check each : checks) {
+            if (!check(each.queue, each.thresholdMs, each.counts.join(), present)) {
+                unmeasured.add(id(each.queue));
             }
         }
         return new Observation(present, alert -> !unmeasured.contains(alert.id()));
     }
 
     /** Returns whether all partitions were measured. */
-    private boolean check(WorkQueue.Listed queue, long thresholdMs, List<Alert> present) {
-        var response = queues.of(queue.topic(), queue.group(), access).counts().join();
+    private boolean check(
+            WorkQueue.Listed queue,
+            long thresholdMs,
+            Answer<List<QueueResult>> response,
+            List<Alert> present) {
         if (!(response instanceof Answer.Given<List<QueueResult>>(var partitions))) {
             return false;
         }

@@ -213,6 +213,7 @@ public final class ViewRights {
                 groups,
                 all.worst().stream().filter(lag -> groups.containsKey(lag.group())).toList(),
                 worstOfTopic,
+                all.partlyMeasured(),
                 all.atMs());
     }
 

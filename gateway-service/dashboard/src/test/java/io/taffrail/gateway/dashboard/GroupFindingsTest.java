@@ -2,6 +2,7 @@ package io.taffrail.gateway.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.alerts.LagThresholds;
 import io.taffrail.gateway.dashboard.ClusterViews.Problem;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.lag.Lag;
@@ -116,6 +117,36 @@ class GroupFindingsTest {
         var few = rebalances(6, 1, Cause.SESSION_TIMEOUT, 45_000);
         entry = entry(1, few, lag(ONE, 100, 100, 0));
         assertThat(finding()).isNull();
+    }
+
+    @Test
+    void theAlertOfAnAbandonedGroupContinuesUntilItsRecordsAreConsumed() {
+        snapshot(0, lag(ONE, 100, 400, 90_000));
+        assertThat(alertContinues("group_without_members")).isTrue();
+        assertThat(alertContinues("group_behind")).isTrue();
+
+        snapshot(1, lag(ONE, 200, 400, 90_000));
+        assertThat(alertContinues("group_without_members")).isFalse();
+        assertThat(alertContinues("group_behind")).isTrue();
+
+        snapshot(0, lag(ONE, 400, 401, 1));
+        assertThat(alertContinues("group_without_members")).isFalse();
+        assertThat(alertContinues("group_behind")).isFalse();
+    }
+
+    @Test
+    void aNewGatewayContinuesTheAlertOfAStuckGroupUntilItCommits() {
+        for (int i = 0; i < 5; i++) {
+            snapshot(1, lag(ONE, 77, 90, 70));
+            assertThat(alertContinues("group_stuck")).isTrue();
+        }
+        snapshot(1, lag(ONE, 78, 90, 70));
+        assertThat(alertContinues("group_stuck")).isFalse();
+    }
+
+    private boolean alertContinues(String type) {
+        return ClusterAlerts.mayContinue(
+                type, Objects.requireNonNull(entry), LagThresholds.parse(List.of()));
     }
 
     private String adviceAfter(Cause cause, long timeoutMs) {
