@@ -79,6 +79,12 @@ public final class ServicesInProcess implements AutoCloseable {
         return this;
     }
 
+    /** Starts the broker with the highest id again, after it was stopped. */
+    public void restartLastBroker() {
+        brokers--;
+        broker();
+    }
+
     /** Stops the service that was started last. */
     public void stopLast() {
         running.pop().close();

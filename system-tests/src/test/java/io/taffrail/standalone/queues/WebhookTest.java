@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpExchange;
 import io.taffrail.gateway.webhook.AllowList;
 import io.taffrail.standalone.Program;
 import io.taffrail.standalone.SecuredNode;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
@@ -364,6 +366,79 @@ class WebhookTest {
         assertThat(values("deleted")).containsExactly("a", "b");
         assertThat(get(hook("deleted")).at("/queue/configs/share.delivery.count.limit").asInt())
                 .isEqualTo(10);
+    }
+
+    @Test
+    void aWebhookThatStartedAtTheEndSkipsNothingInARecreatedTopic() {
+        topic("recreated", "old");
+        create("recreated", ",'configs':{'share.auto.offset.reset':'latest'}");
+        deliver("recreated", "a");
+
+        call(200, "PUT " + queue("recreated"), "{'configs':{'share.paused':true}}");
+        call(204, "DELETE " + V3 + "/topics/recreated", "");
+        awaitField("recreated", "/state", "blocked");
+        topic("recreated", "b");
+        call(201, "PUT " + queue("recreated"), "{'configs':{'share.paused':false}}");
+
+        eventually(() -> assertThat(values("recreated")).containsExactly("a", "b"));
+    }
+
+    @Test
+    void theQueueOfAWebhookCannotBeDeletedWithoutIt() {
+        topic("kept", "a");
+        create("kept", "");
+        awaitField("kept", "/queue/accepted", 1);
+
+        assertThat(call(409, "DELETE " + queue("kept") + "?dry_run", "").get("detail").asString())
+                .contains("delete the webhook");
+        call(409, "DELETE " + queue("kept"), "");
+
+        deliver("kept", "b");
+        assertThat(values("kept")).containsExactly("a", "b");
+    }
+
+    @Test
+    void aChangeDoesNotCancelTheRequestInFlight() throws Exception {
+        var exchange = new CompletableFuture<HttpExchange>();
+        topic("changed", "a");
+        receiver.on("changed", (_, open) -> exchange.complete(open));
+        create("changed", "");
+        eventually(() -> assertThat(exchange).isDone());
+
+        call(200, "PUT " + hook("changed"), body("changed", ",'concurrency':8"));
+
+        await().during(Duration.ofSeconds(3)).until(() -> values("changed").size() == 1);
+        exchange.join().sendResponseHeaders(204, -1);
+        awaitField("changed", "/queue/accepted", 1);
+    }
+
+    @Test
+    void aMissingDeadLetterTopicIsTheWebhooksProblem() {
+        topic("undeliverable");
+        receiver.on("undeliverable", status(400));
+        create(
+                "undeliverable",
+                QUICK.replace("}", ",'errors.deadletterqueue.topic.name':'dlq.missing'}"));
+        produce("undeliverable", "bad");
+
+        eventually(() ->
+                assertThat(
+                                get("/topics/undeliverable/webhooks")
+                                        .at("/webhooks/0/problem")
+                                        .asString(""))
+                        .contains("dlq.missing does not exist"));
+    }
+
+    @Test
+    void theTopicThatRecordsDeliveriesCannotHaveAWebhook() {
+        topic("loop");
+        create("loop", "");
+
+        assertThat(
+                        call(400, "PUT /topics/__share_group_state/webhooks/loop", body("loop", ""))
+                                .get("detail")
+                                .asString())
+                .contains("each delivery writes a record");
     }
 
     private static void allow(String user, String operation, String type, String resource) {

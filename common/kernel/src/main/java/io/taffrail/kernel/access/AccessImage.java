@@ -1,5 +1,7 @@
 package io.taffrail.kernel.access;
 
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -88,6 +90,17 @@ public final class AccessImage {
     /** By topic and name. */
     public Map<Webhook.Id, Webhook> webhooks() {
         return webhooks;
+    }
+
+    /** Why the group's progress in the topic cannot be deleted, or null. */
+    public @Nullable Rejected queueDeletionObjection(String topic, String group) {
+        var id = new Webhook.Id(topic, group.substring(group.lastIndexOf(':') + 1));
+        return id.group().equals(group) && webhooks.containsKey(id)
+                ? new Rejected(
+                        Rejection.NON_EMPTY_GROUP,
+                        "group %s belongs to %s, which would send all records again: delete the webhook instead"
+                                .formatted(group, id))
+                : null;
     }
 
     /**

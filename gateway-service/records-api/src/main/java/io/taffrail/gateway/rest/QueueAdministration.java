@@ -215,6 +215,7 @@ final class QueueAdministration {
     void delete(HttpCall call, String topic, String group) {
         TopicImage found = authorize(call, topic, Operation.READ, group, Operation.DELETE);
         var _ = existing(call, topic, group);
+        Pages.orProblem(services.metadata().image().access().queueDeletionObjection(topic, group));
         PlanRequest.of(call.request())
                 .confirm(
                         () -> new Plan("delete_queue", List.of(target(found, group))),

@@ -199,6 +199,11 @@ public final class WebhookEndpoint {
                     "'%s' is not a valid webhook name: use 1 to 64 letters, digits, '.', '_' and '-', starting with a letter or digit"
                             .formatted(id.name()));
         }
+        if (id.topic().equals(QueueStateTopic.NAME)) {
+            throw new IllegalArgumentException(
+                    "topic %s cannot have a webhook, because each delivery writes a record to it: use another topic"
+                            .formatted(id.topic()));
+        }
         fields.only("a webhook", Set.of("url", "secret", "concurrency", "configs"));
         if (!fields.has("url")) {
             throw new IllegalArgumentException(

@@ -9,12 +9,14 @@ import io.taffrail.gateway.rest.WebhookOwners.Status;
 import io.taffrail.gateway.webhook.Attempt;
 import io.taffrail.gateway.webhook.RecordId;
 import io.taffrail.gateway.webhook.Secrets;
+import io.taffrail.gateway.webhook.WebhookStatus.State;
 import io.taffrail.gateway.webhook.WebhookWorkers;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueResult;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -73,9 +75,10 @@ final class WebhookViews {
                         .join()
                         .accept(
                                 known ->
-                                        json.put(
-                                                "queue",
-                                                queues.summary(id.topic(), id.group(), known)),
+                                        addQueue(
+                                                json,
+                                                queues.summary(id.topic(), id.group(), known),
+                                                known),
                                 _ -> {});
             }
             all.add(json);
@@ -91,11 +94,26 @@ final class WebhookViews {
         counts.join()
                 .accept(
                         known ->
-                                json.put(
-                                        "queue",
-                                        queues.details(call, id.topic(), id.group(), known)),
+                                addQueue(
+                                        json,
+                                        queues.details(call, id.topic(), id.group(), known),
+                                        known),
                         _ -> {});
         return json;
+    }
+
+    /** Only the partition leaders know that dead letters cannot be written. */
+    private static void addQueue(
+            Map<String, @Nullable Object> json, Object queue, List<QueueResult> partitions) {
+        json.put("queue", queue);
+        for (QueueResult each : partitions) {
+            QueueCounts counts = each.counts();
+            if (counts != null
+                    && counts.problem() != null
+                    && State.ACTIVE.label().equals(json.get("state"))) {
+                json.put("problem", "dead letters cannot be written: " + counts.problem());
+            }
+        }
     }
 
     private CompletableFuture<Answer<List<QueueResult>>> counts(HttpCall call, Webhook.Id id) {

@@ -33,6 +33,21 @@ public final class DeliveryMemory {
         return new Account();
     }
 
+    /** How much of the shared half may be in use for a webhook to take more. */
+    enum Priority {
+        /** Its last request failed slowly, so it is likely to hold its memory for long. */
+        HANGING(2),
+        /** It is new, or fails quickly. */
+        UNPROVEN(3),
+        HEALTHY(4);
+
+        private final int quarters;
+
+        Priority(int quarters) {
+            this.quarters = quarters;
+        }
+    }
+
     record Reservation(long bytes, boolean isShared) {}
 
     /** What one webhook holds. */
@@ -45,23 +60,19 @@ public final class DeliveryMemory {
             return own + bytes <= bytesMax / 2 / accounts && ownBytes + bytes <= bytesMax / 2;
         }
 
-        /**
-         * The shared half may be exceeded by one reservation, so a record of any size fits.
-         *
-         * @param isHealthy endpoints that are not leave part of the shared half to those that are
-         */
-        boolean hasRoom(long bytes, boolean isHealthy) {
+        /** The shared half may be exceeded by one reservation, so a record of any size fits. */
+        boolean hasRoom(long bytes, Priority priority) {
             synchronized (DeliveryMemory.this) {
                 return !isClosed
                         && (fitsOwnPart(bytes)
                                 || (shared < bytesMax / 8
-                                        && sharedBytes < bytesMax / (isHealthy ? 2 : 4)));
+                                        && sharedBytes < bytesMax / 8 * priority.quarters));
             }
         }
 
-        @Nullable Reservation take(long bytes, boolean isHealthy) {
+        @Nullable Reservation take(long bytes, Priority priority) {
             synchronized (DeliveryMemory.this) {
-                return hasRoom(bytes, isHealthy) ? takeAnyway(bytes) : null;
+                return hasRoom(bytes, priority) ? takeAnyway(bytes) : null;
             }
         }
 

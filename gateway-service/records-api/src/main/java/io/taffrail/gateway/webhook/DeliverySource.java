@@ -13,9 +13,12 @@ import io.taffrail.gateway.queue.QueueWorker;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.Framing;
+import io.taffrail.gateway.webhook.DeliveryMemory.Priority;
 import io.taffrail.gateway.webhook.DeliveryMemory.Reservation;
 import io.taffrail.gateway.webhook.DeliveryPolicy.Verdict;
 import io.taffrail.gateway.webhook.Sender.Message;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,23 +62,30 @@ final class DeliverySource {
     }
 
     /** False while the record that last had to be returned would still not fit. */
-    boolean hasRoom(boolean isHealthy) {
-        return lackingBytes == 0 || memory.hasRoom(lackingBytes, isHealthy);
+    boolean hasRoom(Priority priority) {
+        return lackingBytes == 0 || memory.hasRoom(lackingBytes, priority);
     }
 
-    Answer<List<Delivery>> receive(int recordsMax, boolean isHealthy) throws InterruptedException {
+    Answer<List<Delivery>> receive(int recordsMax, Priority priority) throws InterruptedException {
+        // Records would be sent undecoded, and never again.
+        if (services.schemas().state() == null) {
+            return Answer.refused(
+                    Rejection.LEADER_NOT_AVAILABLE,
+                    "this gateway has not read topic %s yet: check that its leader is up"
+                            .formatted(StateTopics.SCHEMAS));
+        }
         try (ReservedMemory heap = services.memory().reading().takeToGoOn(FETCH_BYTES)) {
             long lockedMs = services.stopwatchMs();
             lackingBytes = 0;
             return queue.receive(recordsMax, FETCH_BYTES, LOCK_MS)
                     .join()
-                    .flatMap(received -> encode(received, lockedMs, isHealthy, heap));
+                    .flatMap(received -> encode(received, lockedMs, priority, heap));
         }
     }
 
     private Answer<List<Delivery>> encode(
-            Received received, long lockedMs, boolean isHealthy, ReservedMemory heap) {
-        var encoder = new Encoder(lockedMs, isHealthy);
+            Received received, long lockedMs, Priority priority, ReservedMemory heap) {
+        var encoder = new Encoder(lockedMs, priority);
         for (Received.Part part : received.parts()) {
             try {
                 encoder.add(part, heap);
@@ -93,11 +103,11 @@ final class DeliverySource {
         final List<Delivery> deliveries = new ArrayList<>();
         private final JsonBytes json = new JsonBytes(1024);
         private final long lockedMs;
-        private final boolean isHealthy;
+        private final Priority priority;
 
-        Encoder(long lockedMs, boolean isHealthy) {
+        Encoder(long lockedMs, Priority priority) {
             this.lockedMs = lockedMs;
-            this.isHealthy = isHealthy;
+            this.priority = priority;
         }
 
         void add(Received.Part part, ReservedMemory heap) throws CorruptBatchException {
@@ -131,7 +141,7 @@ final class DeliverySource {
 
         private void take(Job job, String idPrefix) {
             long bytes = json.size() + DELIVERY_OVERHEAD_BYTES;
-            Reservation reserved = memory.take(bytes, isHealthy);
+            Reservation reserved = memory.take(bytes, priority);
             if (reserved == null) {
                 lackingBytes = bytes;
                 settlements.add(job.receipt(), Verdict.RETURN);

@@ -30,6 +30,7 @@ import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.MessageConstraintException;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.io.entity.HttpEntityWrapper;
@@ -138,7 +139,8 @@ final class Sender implements AutoCloseable {
             if (response.getEntity() != null) {
                 InputStream content = response.getEntity().getContent();
                 text = new String(content.readNBytes(KEPT_BYTES), UTF_8);
-                if (content.skip(DISCARDED_BYTES_MAX) == DISCARDED_BYTES_MAX
+                if (body.isTruncated
+                        || content.skip(DISCARDED_BYTES_MAX) == DISCARDED_BYTES_MAX
                         || content.read() >= 0) {
                     post.cancel();
                 }
@@ -175,6 +177,10 @@ final class Sender implements AutoCloseable {
         if (isTimedOut) {
             return "the endpoint did not respond within " + TIMEOUT_MS + " ms";
         }
+        if (failure instanceof MessageConstraintException) {
+            return "the response exceeds the limit of %d headers or of %d bytes per header: send fewer or shorter headers"
+                    .formatted(HEADERS_MAX, HEADER_BYTES_MAX);
+        }
         if (isSent) {
             return "the connection ended without a valid HTTP response";
         }
@@ -196,6 +202,7 @@ final class Sender implements AutoCloseable {
         private static final ContentType JSON = ContentType.create("application/json");
 
         boolean isSent;
+        boolean isTruncated;
 
         Body(byte[] bytes) {
             super(new ByteArrayEntity(bytes, JSON));
@@ -204,7 +211,12 @@ final class Sender implements AutoCloseable {
         @Override
         public void writeTo(OutputStream out) throws IOException {
             isSent = true;
-            super.writeTo(out);
+            try {
+                super.writeTo(out);
+            } catch (IOException e) {
+                // An endpoint can reject a large body, and close the connection without reading it.
+                isTruncated = true;
+            }
         }
     }
 

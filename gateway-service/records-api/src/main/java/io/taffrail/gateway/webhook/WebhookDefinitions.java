@@ -86,7 +86,23 @@ public final class WebhookDefinitions {
                                 areSet(changes, image.configs(ConfigResource.group(id.group())))))
                 .flatMap(_ -> queue(id, caller))
                 .flatMap(queue -> queue.create().join())
+                .flatMap(_ -> unsetStart(id, caller))
                 .flatMap(_ -> store(id, webhook, before, caller));
+    }
+
+    /**
+     * Once the queue exists, the setting could only skip the first records of a recreated topic.
+     */
+    private Answer<Done> unsetStart(Webhook.Id id, Caller caller) {
+        Predicate<MetadataImage> isUnset =
+                image ->
+                        !image.configs(ConfigResource.group(id.group()))
+                                .containsKey(ShareConfigs.OFFSET_RESET);
+        if (isUnset.test(services.metadata().image())) {
+            return Answer.of(Done.DONE);
+        }
+        var unset = new ConfigChange(ShareConfigs.OFFSET_RESET, null);
+        return configure(id, List.of(unset), caller, false).map(_ -> await(isUnset));
     }
 
     /** The settings determine where a new queue starts. */

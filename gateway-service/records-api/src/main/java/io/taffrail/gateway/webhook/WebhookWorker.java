@@ -4,6 +4,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.gateway.queue.QueueServices;
+import io.taffrail.gateway.webhook.DeliveryMemory.Priority;
 import io.taffrail.gateway.webhook.DeliveryMemory.Reservation;
 import io.taffrail.gateway.webhook.DeliveryPolicy.Verdict;
 import io.taffrail.gateway.webhook.DeliverySource.Delivery;
@@ -43,6 +44,7 @@ final class WebhookWorker {
     private static final long TICK_MS = 250;
     private static final long WATCH_MS = 5_000;
     private static final long STOP_WAIT_MS = 2_000;
+    private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int UNSETTLED_MAX = 1_000;
 
     private record InFlight(Delivery delivery, Thread thread) {}
@@ -63,8 +65,10 @@ final class WebhookWorker {
     private CompletableFuture<?> records = CompletableFuture.completedFuture(null);
     private boolean isReceiving;
     private boolean isPausing;
+    private boolean hasFailedSlowly;
     private long nextReceiveMs = Long.MIN_VALUE;
     private volatile boolean isStopped;
+    private volatile boolean isCancelling;
     private volatile boolean isProbing;
     private volatile @Nullable String endpointProblem;
     private volatile @Nullable String queueProblem;
@@ -95,8 +99,14 @@ final class WebhookWorker {
         Thread.ofVirtual().name("webhook").start(this::run);
     }
 
-    /** Completes when the worker has released its records. Any thread. */
+    /** Like {@link #retire}, but cancels the requests that do not finish soon. */
     CompletableFuture<Void> stop() {
+        isCancelling = true;
+        return retire();
+    }
+
+    /** Starts no more requests. Completes when the worker has released its records. Any thread. */
+    CompletableFuture<Void> retire() {
         isStopped = true;
         mailbox.add(() -> {});
         return ended;
@@ -158,7 +168,7 @@ final class WebhookWorker {
             Reservation connection =
                     inFlight.isEmpty()
                             ? memory.takeAnyway(DeliveryMemory.REQUEST_BYTES)
-                            : memory.take(DeliveryMemory.REQUEST_BYTES, policy.isHealthy());
+                            : memory.take(DeliveryMemory.REQUEST_BYTES, priority());
             if (connection == null) {
                 break;
             }
@@ -170,22 +180,29 @@ final class WebhookWorker {
                 && records.isDone()
                 && nowMs >= nextReceiveMs
                 && settlements.waitingCount() < UNSETTLED_MAX
-                && source.hasRoom(policy.isHealthy())) {
-            receive(wanted, policy.isHealthy());
+                && source.hasRoom(priority())) {
+            receive(wanted, priority());
         }
     }
 
-    private void receive(int wanted, boolean isHealthy) {
+    private Priority priority() {
+        if (policy.isHealthy()) {
+            return Priority.HEALTHY;
+        }
+        return hasFailedSlowly ? Priority.HANGING : Priority.UNPROVEN;
+    }
+
+    private void receive(int wanted, Priority priority) {
         isReceiving = true;
         Thread.startVirtualThread(() -> {
-            Answer<List<Delivery>> result = tryToReceive(wanted, isHealthy);
+            Answer<List<Delivery>> result = tryToReceive(wanted, priority);
             mailbox.add(() -> onReceived(result));
         });
     }
 
-    private Answer<List<Delivery>> tryToReceive(int wanted, boolean isHealthy) {
+    private Answer<List<Delivery>> tryToReceive(int wanted, Priority priority) {
         try {
-            return source.receive(wanted, isHealthy);
+            return source.receive(wanted, priority);
         } catch (InterruptedException | RuntimeException e) {
             LOG.error("{} could not read its records", webhook, e);
             return Answer.refused(
@@ -242,6 +259,7 @@ final class WebhookWorker {
                 verdict,
                 verdict.action() == Action.REJECT ? problem : null);
         endpointProblem = problem;
+        hasFailedSlowly = problem != null && attempt.durationNs() >= SLOW_NS;
         isProbing = policy.isProbing();
         if (attempt.outcome() == Outcome.GONE && !isPausing && !isStopped) {
             pause();
@@ -269,14 +287,19 @@ final class WebhookWorker {
         settlements.add(delivery.job().receipt(), verdict);
     }
 
-    /** Gives requests a moment to finish, and returns all other records without an attempt. */
+    /** Lets requests finish, and returns all other records without an attempt. */
     private void windDown() throws InterruptedException {
         records.cancel(false);
-        long deadlineMs = services.stopwatchMs() + STOP_WAIT_MS;
-        while (isReceiving || (!inFlight.isEmpty() && services.stopwatchMs() < deadlineMs)) {
+        long startMs = services.stopwatchMs();
+        while (isReceiving) {
             handleResults(TICK_MS);
         }
         waiting.forEach(delivery -> putBack(delivery, Verdict.RETURN));
+        while (!inFlight.isEmpty()
+                && services.stopwatchMs() - startMs
+                        < (isCancelling ? STOP_WAIT_MS : Sender.TIMEOUT_MS)) {
+            handleResults(TICK_MS);
+        }
         for (InFlight each : inFlight.values()) {
             each.thread.interrupt();
             putBack(each.delivery, Verdict.RETURN);

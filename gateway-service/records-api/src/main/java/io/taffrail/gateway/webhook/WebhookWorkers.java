@@ -93,7 +93,7 @@ public final class WebhookWorkers implements AutoCloseable {
                         new Running(assignment, start(webhook, queues, attempts), attempts));
             }
         }
-        before.forEach(this::stop);
+        before.forEach(this::retire);
     }
 
     private WebhookWorker start(Webhook webhook, WorkQueue.Directory queues, AttemptLog attempts) {
@@ -115,9 +115,9 @@ public final class WebhookWorkers implements AutoCloseable {
         return worker;
     }
 
-    private void stop(Webhook.Id id, Running old) {
+    private void retire(Webhook.Id id, Running old) {
         stopping.put(old.worker, id);
-        var _ = old.worker.stop().thenRun(() -> stopping.remove(old.worker));
+        var _ = old.worker.retire().thenRun(() -> stopping.remove(old.worker));
     }
 
     private Attempt send(
@@ -232,7 +232,7 @@ public final class WebhookWorkers implements AutoCloseable {
     public void close() {
         synchronized (this) {
             isClosed = true;
-            running.forEach(this::stop);
+            running.forEach(this::retire);
             running.clear();
         }
         await(List.copyOf(stopping.keySet()));

@@ -2,6 +2,7 @@ package io.taffrail.gateway.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.taffrail.gateway.webhook.DeliveryMemory.Priority;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -15,9 +16,9 @@ class DeliveryMemoryTest {
     private final List<DeliveryMemory.Account> others =
             Stream.generate(memory::open).limit(99).toList();
 
-    private static long takeAll(DeliveryMemory.Account account, boolean isHealthy) {
+    private static long takeAll(DeliveryMemory.Account account, Priority priority) {
         long bytes = 0;
-        while (account.take(1_000, isHealthy) != null) {
+        while (account.take(1_000, priority) != null) {
             bytes += 1_000;
         }
         return bytes;
@@ -25,23 +26,30 @@ class DeliveryMemoryTest {
 
     @Test
     void slowEndpointsLeaveAWebhookItsOwnPartAndTheTotalIsLimited() {
-        others.forEach(each -> takeAll(each, true));
+        others.forEach(each -> takeAll(each, Priority.HEALTHY));
 
-        assertThat(takeAll(fast, true)).isEqualTo(BYTES_MAX / 2 / 100);
+        assertThat(takeAll(fast, Priority.HEALTHY)).isEqualTo(BYTES_MAX / 2 / 100);
         assertThat(memory.takenBytes()).isEqualTo(BYTES_MAX);
     }
 
     @Test
     void failingEndpointsLeaveSharedMemoryToHealthyOnes() {
-        others.forEach(each -> takeAll(each, false));
+        others.forEach(each -> takeAll(each, Priority.UNPROVEN));
 
-        assertThat(takeAll(fast, true)).isGreaterThan(BYTES_MAX / 8);
+        assertThat(takeAll(fast, Priority.HEALTHY)).isGreaterThan(BYTES_MAX / 8);
+    }
+
+    @Test
+    void hangingEndpointsLeaveRoomForTheLargeFirstRecordOfANewWebhook() {
+        others.forEach(each -> takeAll(each, Priority.HANGING));
+
+        assertThat(fast.take(BYTES_MAX / 10, Priority.UNPROVEN)).isNotNull();
     }
 
     @Test
     void aRecordAboveTheLimitFitsAloneAndClosingReleasesIt() {
-        assertThat(fast.take(2 * BYTES_MAX, true)).isNotNull();
-        assertThat(others.getFirst().take(2 * BYTES_MAX, true)).isNull();
+        assertThat(fast.take(2 * BYTES_MAX, Priority.HEALTHY)).isNotNull();
+        assertThat(others.getFirst().take(2 * BYTES_MAX, Priority.HEALTHY)).isNull();
 
         fast.close();
 

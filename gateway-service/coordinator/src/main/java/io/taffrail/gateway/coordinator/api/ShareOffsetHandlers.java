@@ -330,6 +330,10 @@ record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLe
     /** The group keeps the topic until all progress is deleted, so a failure can be retried. */
     private CompletableFuture<Answer<ShareRequest.Description>> delete(
             String group, TopicImage topic) {
+        Rejected inUse = image.get().access().queueDeletionObjection(topic.name(), group);
+        if (inUse != null) {
+            return completedFuture(Answer.refused(inUse));
+        }
         return send(
                         leaders,
                         group,
