@@ -14,7 +14,7 @@ import { stateOf } from "./queueState";
 const route = getRouteApi("/queues");
 
 const COLUMNS: Column<Queue>[] = [
-  { key: "group", title: "Group", width: "minmax(140px, 1fr)", cell: (row) => <b>{row.group}</b> },
+  { key: "group", title: "Group", width: "minmax(180px, 2fr)", cell: (row) => <b title={row.group}>{row.group}</b> },
   { key: "topic", title: "Topic", width: "minmax(140px, 1fr)", cell: (row) => row.topic },
   { key: "state", title: "State", width: "96px", cell: (row) => <Status signal={stateOf(row).signal}>{stateOf(row).words}</Status> },
   ...COUNT_COLUMNS,
