@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -415,12 +417,12 @@ class QueueApiTest {
         awaitCount(queue, "ready", 2);
     }
 
-    @Test
-    void aWorkerThatHangsSpendsOneAttemptAndLosesItsSubscription() {
-        String queue = topic("hung", "0");
-        var worker = new Frames(queue + "/ws?lock=100ms");
+    @RepeatedTest(3)
+    void aWorkerThatHangsSpendsOneAttemptAndLosesItsSubscription(RepetitionInfo run) {
+        String queue = topic("hung-" + run.getCurrentRepetition(), "0");
+        var worker = new Frames(queue + "/ws?lock=500ms");
 
-        assertThat(worker.next("error").get("detail").asString()).contains("lock of 100 ms");
+        assertThat(worker.next("error").get("detail").asString()).contains("lock of 500 ms");
         assertThat(fields(receive(queue, "wait=10s"), "delivery_count")).containsExactly("2");
         worker.socket.abort();
     }

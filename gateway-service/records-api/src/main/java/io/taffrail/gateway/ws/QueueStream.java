@@ -19,7 +19,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +36,11 @@ final class QueueStream {
     /**
      * @param commandsBefore the value of {@code commands} at the delivery
      */
-    private record Lock(long endMs, long commandsBefore, boolean isLastAttempt) {}
+    private record Lock(Job job, long endMs, long commandsBefore, boolean isLastAttempt) {
+        Lock until(long newEndMs, long commandsNow) {
+            return new Lock(job, newEndMs, commandsNow, isLastAttempt);
+        }
+    }
 
     private final Socket socket;
     private final QueueServices services;
@@ -131,15 +137,38 @@ final class QueueStream {
                         0,
                         records.size(),
                         new JsonBytes(2).ascii("]}"));
-        if (worker.isStopped() || isPaused || !socket.offer(frame)) {
+        if (worker.isStopped() || isPaused || expireRedelivered(jobs) || !socket.offer(frame)) {
             return false;
         }
         long endMs = services.stopwatchMs() + lockMs;
         jobs.forEach(job ->
-                locks.put(job.receipt(), new Lock(endMs, commands, worker.isLastAttempt(job))));
+                locks.put(
+                        job.receipt(), new Lock(job, endMs, commands, worker.isLastAttempt(job))));
         credit.spend(jobs.size(), records.size());
         grantedLockMs = lockMs;
         return true;
+    }
+
+    /**
+     * A lock ends at the broker slightly before it ends here, so a record can return to a client
+     * that has been silent since it received it. Returns whether that has happened.
+     */
+    private boolean expireRedelivered(List<Job> jobs) {
+        Set<List<Long>> records =
+                jobs.stream().map(QueueStream::position).collect(Collectors.toSet());
+        boolean isAny = false;
+        for (var entry : locks.entrySet()) {
+            Lock lock = entry.getValue();
+            if (lock.commandsBefore == commands && records.contains(position(lock.job))) {
+                entry.setValue(lock.until(services.stopwatchMs(), commands));
+                isAny = true;
+            }
+        }
+        return isAny;
+    }
+
+    private static List<Long> position(Job job) {
+        return List.of((long) job.partition(), job.offset());
     }
 
     /** Returns one result for each receipt. */
@@ -186,8 +215,7 @@ final class QueueStream {
         for (int i = 0; i < results.size(); i++) {
             if (results.get(i).error() == null) {
                 locks.computeIfPresent(
-                        renewal.receipts().get(i),
-                        (_, lock) -> new Lock(endMs, commands, lock.isLastAttempt));
+                        renewal.receipts().get(i), (_, lock) -> lock.until(endMs, commands));
             }
         }
     }
