@@ -1,9 +1,12 @@
 package io.taffrail.service;
 
 import java.security.GeneralSecurityException;
+import java.util.LinkedHashMap;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
@@ -18,6 +21,8 @@ import org.springframework.core.Ordered;
  */
 public final class WebServerTls
         implements WebServerFactoryCustomizer<TomcatServletWebServerFactory>, Ordered {
+
+    private static final Logger LOG = LoggerFactory.getLogger(WebServerTls.class);
 
     /** It stands in {@code http-tls.properties}. */
     private static final String BUNDLE = "taffrail-http";
@@ -40,8 +45,30 @@ public final class WebServerTls
     public void customize(TomcatServletWebServerFactory factory) {
         Ssl ssl = factory.getSsl();
         if (ssl != null && bundle(ssl) != null) {
+            reportIgnored(ssl);
             ssl.setBundle(bundle(ssl));
         }
+    }
+
+    /** Spring Boot silently ignores these settings when a bundle is in use. */
+    private static void reportIgnored(Ssl ssl) {
+        var ignored = new LinkedHashMap<String, @Nullable Object>();
+        ignored.put("key-store", ssl.getKeyStore());
+        ignored.put("trust-store", ssl.getTrustStore());
+        boolean hasOwnBundle = ssl.getBundle() != null;
+        if (hasOwnBundle) {
+            ignored.put("enabled-protocols", ssl.getEnabledProtocols());
+            ignored.put("ciphers", ssl.getCiphers());
+        }
+        String remedy =
+                hasOwnBundle
+                        ? "server.ssl.bundle is set: configure it in the bundle"
+                        : "server.ssl.certificate is set: use PEM files, or server.ssl.bundle";
+        ignored.forEach((name, value) -> {
+            if (value != null) {
+                LOG.warn("server.ssl.{} has no effect, because {}", name, remedy);
+            }
+        });
     }
 
     private static @Nullable String bundle(Ssl ssl) {

@@ -25,6 +25,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -160,6 +161,27 @@ class HttpsTest {
                 }
                 socket.abort();
             }
+        }
+    }
+
+    @Test
+    void theConfiguredProtocolsAndCiphersApply() throws Exception {
+        String cipher = "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256";
+        var settings = new HashMap<>(first.ofServer());
+        settings.put("server.ssl.enabled-protocols", "TLSv1.2");
+        settings.put("server.ssl.ciphers", cipher);
+        try (SecuredGateway restricted = SecuredGateway.start(settings);
+                HttpClient client = client(first)) {
+            URI health =
+                    URI.create("https://localhost:" + restricted.gateway().port() + "/healthz");
+
+            SSLSession session =
+                    client.send(HttpRequest.newBuilder(health).build(), BodyHandlers.discarding())
+                            .sslSession()
+                            .orElseThrow();
+
+            assertThat(session.getProtocol()).isEqualTo("TLSv1.2");
+            assertThat(session.getCipherSuite()).isEqualTo(cipher);
         }
     }
 
