@@ -10,6 +10,7 @@ import io.taffrail.kernel.access.HistoryRights;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.protocol.wire.AppendIfRequest;
 import io.taffrail.protocol.wire.AppendIfResponse;
 import io.taffrail.protocol.wire.BrokerCompactionRequest;
@@ -63,7 +64,11 @@ final class OwnRules {
     /** As Produce. */
     static Ruling appendIf(Asked asked) {
         var request = asked.request(AppendIfRequest.class);
-        return asked.allowsTopic(WRITE, request.topic())
+        // Without a node secret, only CLUSTER_ACTION identifies a gateway that registers a schema.
+        boolean isRegistration =
+                request.topic().equals(StateTopics.SCHEMAS)
+                        && asked.access().allowsOnCluster(Operation.CLUSTER_ACTION);
+        return isRegistration || asked.allowsTopic(WRITE, request.topic())
                 ? Ruling.PASSED
                 : new Ruling.Refused(
                         AppendIfResponse.error(
