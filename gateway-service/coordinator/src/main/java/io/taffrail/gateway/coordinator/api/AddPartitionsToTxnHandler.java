@@ -9,6 +9,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.api.TransactionPartitions;
 import io.taffrail.protocol.server.ApiHandler;
@@ -116,7 +117,9 @@ final class AddPartitionsToTxnHandler implements ApiHandler {
 
     /** The partition's error in a rejected request: OPERATION_NOT_ATTEMPTED if it is valid. */
     private static Errors error(TopicPartition partition, MetadataImage image) {
-        if (partition.topic().equals(CoordinatedTopics.TRANSACTION_STATE)) {
+        // Brokers reject markers for these topics, so the transaction could never end.
+        if (partition.topic().equals(CoordinatedTopics.TRANSACTION_STATE)
+                || partition.topic().equals(QueueStateTopic.NAME)) {
             return Errors.INVALID_TOPIC_EXCEPTION;
         }
         return image.partition(partition.topic(), partition.partition()) == null

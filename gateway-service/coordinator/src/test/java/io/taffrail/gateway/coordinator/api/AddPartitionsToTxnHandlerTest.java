@@ -7,12 +7,14 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
+import io.taffrail.kernel.metadata.QueueStateTopic;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopicCollection;
 import org.apache.kafka.common.protocol.Errors;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AddPartitionsToTxnHandlerTest {
     private static final TransactionShards UNUSED =
@@ -29,11 +31,12 @@ class AddPartitionsToTxnHandlerTest {
                 }
             };
 
-    @Test
-    void theStateTopicIsRejectedAndNoOtherPartitionIsAdded() {
+    @ParameterizedTest
+    @ValueSource(strings = {CoordinatedTopics.TRANSACTION_STATE, QueueStateTopic.NAME})
+    void aStateTopicIsRejectedAndNoOtherPartitionIsAdded(String stateTopic) {
         try (var cluster = new MemoryCluster()) {
             var topics = new AddPartitionsToTxnTopicCollection();
-            for (String name : List.of("bills", CoordinatedTopics.TRANSACTION_STATE)) {
+            for (String name : List.of("bills", stateTopic)) {
                 cluster.addTopic(name, 2);
                 topics.add(new AddPartitionsToTxnTopic().setName(name).setPartitions(List.of(1)));
             }
