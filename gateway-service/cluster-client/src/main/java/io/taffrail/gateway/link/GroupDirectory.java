@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the coordinators about groups, and deletes groups, without being a member. */
@@ -91,6 +93,13 @@ public interface GroupDirectory {
                     .findFirst()
                     .orElse(null);
         }
+
+        /** Omits the assigned partitions of all other topics. */
+        public Description withTopics(Predicate<String> isKept) {
+            List<Member> kept = members.stream().map(each -> each.withTopics(isKept)).toList();
+            return new Description(
+                    group, state, type, protocolType, assignor, coordinator, epoch, kept);
+        }
     }
 
     /**
@@ -104,5 +113,14 @@ public interface GroupDirectory {
             @Nullable String instanceId,
             String clientId,
             String clientHost,
-            Set<TopicPartition> assigned) {}
+            Set<TopicPartition> assigned) {
+
+        Member withTopics(Predicate<String> isKept) {
+            Set<TopicPartition> kept =
+                    assigned.stream()
+                            .filter(partition -> isKept.test(partition.topic()))
+                            .collect(Collectors.toSet());
+            return new Member(id, instanceId, clientId, clientHost, kept);
+        }
+    }
 }

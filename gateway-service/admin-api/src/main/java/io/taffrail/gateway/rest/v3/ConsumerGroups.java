@@ -8,6 +8,9 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.GroupDirectory;
 import io.taffrail.gateway.link.GroupDirectory.Description;
 import io.taffrail.gateway.link.GroupDirectory.Listed;
+import io.taffrail.kernel.access.Access;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Clock;
@@ -45,7 +48,7 @@ public final class ConsumerGroups {
         List<Description> found = new ArrayList<>();
         for (CompletableFuture<Answer<Description>> each : asked) {
             switch (each.join()) {
-                case Answer.Given<Description> given -> found.add(given.value());
+                case Answer.Given<Description> given -> found.add(visible(given.value()));
                 case Answer.Refused<Description> refused -> {
                     Rejected why = refused.rejected();
                     if (why.reason() != Rejection.GROUP_ID_NOT_FOUND) {
@@ -60,7 +63,7 @@ public final class ConsumerGroups {
     Description group(String clusterId, String name) {
         cluster.image(clusterId);
         return switch (cluster.groupDirectory().describe(name).join()) {
-            case Answer.Given<Description> given -> given.value();
+            case Answer.Given<Description> given -> visible(given.value());
             case Answer.Refused<Description> refused -> {
                 if (refused.rejected().reason() == Rejection.GROUP_ID_NOT_FOUND) {
                     throw Cluster.notFound(404, "Group " + name + " does not exist.");
@@ -68,6 +71,13 @@ public final class ConsumerGroups {
                 throw new ProblemException(Cluster.problem(refused.rejected()));
             }
         };
+    }
+
+    /** DescribeGroups returns the assignments of a classic group unfiltered, as in Kafka. */
+    private Description visible(Description group) {
+        Access access = cluster.caller().now();
+        return group.withTopics(
+                topic -> access.allows(Operation.DESCRIBE, ResourceKind.TOPIC, topic));
     }
 
     /** The id by which clients know the group's coordinator, or null when there is none now. */
