@@ -52,4 +52,36 @@ class SchemaRightsTest {
         assertThat(post(schema).body())
                 .contains("\"error_code\":200", "\"subject\":\"orders-value\"");
     }
+
+    @Test
+    void aRejectedDeletionDoesNotNameTheSubjectsThatReferToTheSchema() throws Exception {
+        secured.allow("clerk", Operation.DELETE, ResourceKind.TOPIC, "ids");
+        register("ids-value", "{'type':'fixed','name':'Id','size':1}");
+        register(
+                "payroll-value",
+                "{'schema':{'type':'array','items':'Id'},'references':[{'name':'Id','subject':'ids-value','version':1}]}");
+
+        var response =
+                secured.send(
+                        "DELETE",
+                        "/subjects/ids-value",
+                        "",
+                        "Authorization",
+                        SecuredGateway.basic("clerk"));
+
+        assertThat(response.body()).contains("42206").doesNotContain("payroll");
+    }
+
+    private static void register(String subject, String body) throws Exception {
+        var response =
+                secured.send(
+                        "POST",
+                        "/subjects/" + subject + "/versions",
+                        body.replace('\'', '"'),
+                        "Authorization",
+                        SecuredGateway.basic(SecuredGateway.ROOT),
+                        "Content-Type",
+                        "application/json");
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    }
 }

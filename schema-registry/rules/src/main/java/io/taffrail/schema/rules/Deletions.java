@@ -124,10 +124,9 @@ public final class Deletions {
     }
 
     private static void requireUnused(RegistryImage image, RegisteredSchema schema) {
-        List<String> users =
-                image.usersOf(schema).stream()
-                        .map(user -> user.subject() + " version " + user.version())
-                        .toList();
+        // Ids, because the caller may not be authorized to describe the subjects.
+        List<Integer> users =
+                image.usersOf(schema).stream().map(RegisteredSchema::id).distinct().toList();
         if (!users.isEmpty()) {
             throw Refusal.referenced(schema.subject(), schema.version(), users);
         }

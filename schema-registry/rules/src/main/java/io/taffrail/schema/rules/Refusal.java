@@ -150,8 +150,9 @@ public final class Refusal extends RuntimeException {
                         + subject
                         + ",version="
                         + version
-                        + "}: "
-                        + users);
+                        + "}: delete the schemas with the ids "
+                        + users
+                        + " first; /schemas/ids/{id}/versions lists their subjects");
     }
 
     public static Refusal invalidSubject(String subject) {
