@@ -97,7 +97,8 @@ final class SecuredFolder {
         Path files = data.resolve(OF_NODE);
         return """
         # Written by `taffrail secure`. `taffrail up` reads this file from its data directory.
-        # Environment variables and options override it, and it overrides a --config file.
+        # Environment variables and options override it. A --config file overrides only its
+        # certificates, SASL settings and super.users.
         inter.broker.listener.name=KAFKA
         listener.security.protocol.map=KAFKA:SASL_SSL,CONTROLLER:SASL_SSL
         sasl.enabled.mechanisms=SCRAM-SHA-512,SCRAM-SHA-256,PLAIN

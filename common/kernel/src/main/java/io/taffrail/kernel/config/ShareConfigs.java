@@ -320,6 +320,6 @@ public final class ShareConfigs {
                 BOOLEAN,
                 false,
                 any(),
-                "Whether share groups can write dead letters to this topic. They need no ACL for it.");
+                "Whether share groups can write dead letters to this topic. The user who configures them also needs WRITE on it.");
     }
 }
