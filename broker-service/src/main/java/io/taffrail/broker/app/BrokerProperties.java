@@ -28,8 +28,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     16 with a larger heap
  * @param maintenanceMs how often deferred syncs and checkpoints run, in milliseconds
  * @param diskFreeBytesMin the free disk space, in bytes, below which a log directory rejects
- *     producers; -1 for a sixteenth of the disk, up to 64 MB. Keep it below a tenth of the disk,
- *     where the warnings begin
+ *     producers; -1 for a sixteenth of the disk, up to 64 MB. Any amount above that default is
+ *     reported as used space
  * @param acceptLoss tokens from start-up errors about a missing disk, an older copy or older
  *     metadata. Each token overrides that one error and accepts the data loss that it describes
  *     (docs/guides/recovery.md)

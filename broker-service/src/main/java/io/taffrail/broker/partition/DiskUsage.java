@@ -53,6 +53,12 @@ final class DiskUsage {
         }
     }
 
+    /** A raised limit counts as used, so that warnings come before producers are rejected. */
+    private static long usableBytes(LogDirectory directory) {
+        long withheldBytes = directory.volume().space().withheldBytes();
+        return Math.max(0, directory.path().toFile().getUsableSpace() - withheldBytes);
+    }
+
     /** The directories' disks, without a look at any log; for metrics. */
     List<DirectoryUse> disks() {
         var disks = new ArrayList<DirectoryUse>();
@@ -63,7 +69,7 @@ final class DiskUsage {
                             path.getPath(),
                             directory.isOffline(),
                             path.getTotalSpace(),
-                            path.getUsableSpace(),
+                            usableBytes(directory),
                             List.of()));
         }
         dirs.unopened()
@@ -87,7 +93,7 @@ final class DiskUsage {
                             directory.path().toString(),
                             directory.isOffline(),
                             directory.path().toFile().getTotalSpace(),
-                            directory.path().toFile().getUsableSpace(),
+                            usableBytes(directory),
                             logs));
         }
         dirs.unopened()

@@ -46,6 +46,7 @@ public final class FreeSpace {
 
     private final long freeBytesMin;
     private final long scarceBelowBytes;
+    private final long withheldBytes;
 
     /** What may be written before the disk is measured again. */
     private final AtomicLong budgetBytes = new AtomicLong();
@@ -69,6 +70,7 @@ public final class FreeSpace {
                 limits.freeBytesMin() < 0
                         ? Math.min(share, DEFAULT_FREE_BYTES_MAX)
                         : limits.freeBytesMin();
+        this.withheldBytes = Math.max(0, freeBytesMin - Math.min(share, DEFAULT_FREE_BYTES_MAX));
         // A restart frees the journal, which lifts a full disk above the limit for a moment.
         this.scarceBelowBytes = freeBytesMin + 2 * Math.min(share, DEFAULT_FREE_BYTES_MAX);
         reserves.put(
@@ -184,6 +186,11 @@ public final class FreeSpace {
         isOnReserve = missingBytes() > 0;
         measure();
         return isReleased;
+    }
+
+    /** How far the producers' limit was raised above its default. */
+    public long withheldBytes() {
+        return withheldBytes;
     }
 
     /** Whether producers are rejected. */
