@@ -218,6 +218,20 @@ class ClusterSettingsRulesTest {
     }
 
     @Test
+    void aLaterTransactionLogNeedsTwoInSyncReplicasOnlyIfItHasThree() {
+        setForAll("offsets.topic.replication.factor", "1");
+        for (int factor = 2; factor <= 3; factor++) {
+            ReplicationDefaults.raisedTo(EffectiveConfigs.ofCluster(given.image), factor, 0)
+                    .forEach(this::setForAll);
+
+            assertThat(
+                            EffectiveConfigs.ofCluster(given.image)
+                                    .brokerInt("transaction.state.log.min.isr"))
+                    .isEqualTo(factor - 1);
+        }
+    }
+
+    @Test
     void resizingAdjustsTheDefaultsOfInternalTopics() {
         setForAll("transaction.state.log.replication.factor", "1");
         setForAll("transaction.state.log.min.isr", "1");

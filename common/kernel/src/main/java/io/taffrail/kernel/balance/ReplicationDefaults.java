@@ -41,6 +41,13 @@ public final class ReplicationDefaults {
         changes.entrySet()
                 .removeIf(
                         each -> now.brokerInt(each.getKey()) >= Integer.parseInt(each.getValue()));
+        if (factor == 2
+                && changes.containsKey(CoordinatorConfigs.OFFSETS_TOPIC_REPLICATION_FACTOR)
+                && Math.max(minInSync, now.brokerInt(TopicConfigs.MIN_INSYNC_REPLICAS)) < factor
+                && now.brokerValue(TransactionConfigs.TOPIC_MIN_ISR).isDefault()) {
+            // The default would make a transaction log that is created later require both replicas.
+            changes.put(TransactionConfigs.TOPIC_MIN_ISR, "1");
+        }
         return changes;
     }
 
