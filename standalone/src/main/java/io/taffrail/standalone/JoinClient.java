@@ -76,7 +76,12 @@ final class JoinClient {
         return send("GET", CLUSTER, "").path("cluster_id").asString("");
     }
 
-    JsonNode join(String host, int quorumPort, Map<String, String> settings, boolean validateOnly) {
+    JsonNode join(
+            String host,
+            int quorumPort,
+            int kafkaPort,
+            Map<String, String> settings,
+            boolean validateOnly) {
         return send(
                 "POST",
                 CLUSTER + "/members",
@@ -87,6 +92,8 @@ final class JoinClient {
                                         host,
                                         "port",
                                         quorumPort,
+                                        "kafka_port",
+                                        kafkaPort,
                                         "settings",
                                         settings,
                                         "validate_only",

@@ -49,6 +49,9 @@ final class Membership {
     private static final int PORT_MAX = 65_534;
     private static final int CONNECT_MS = 3_000;
 
+    /** The clients of a node that is being replaced keep connecting to its ports. */
+    private static final int BACKLOG = 4_096;
+
     private final UpCommand command;
     private final Map<String, String> variables;
     private Path data = Path.of("data");
@@ -278,14 +281,17 @@ final class Membership {
         // Everything that can reject the join comes before its first change.
         JsonNode preview;
         InetAddress bound = InetAddress.getByName(places.kafkaHost());
-        try (var _ = new ServerSocket(port, 0, bound);
-                var _ = new ServerSocket(port + 1, 0, bound)) {
-            preview = client.join(host, port + 1, declared, true);
+        int kafkaPort = places.advertisedPort() == 0 ? places.kafkaPort() : places.advertisedPort();
+        try (var _ = new ServerSocket(port, BACKLOG, bound);
+                var _ = new ServerSocket(port + 1, BACKLOG, bound);
+                var _ = new ServerSocket(places.kafkaPort(), BACKLOG, bound)) {
+            preview = client.join(host, port + 1, kafkaPort, declared, true);
+            requireReachableBrokers(preview);
         }
         requireReachable(memberOf(preview));
         requireSameSecurity(preview, ownSecret, properties, client);
 
-        JsonNode admission = client.join(host, port + 1, declared, false);
+        JsonNode admission = client.join(host, port + 1, kafkaPort, declared, false);
         MemberFile joined = memberOf(admission);
         // Security settings that the operator has installed must not be overwritten.
         if (ownSecret.isBlank() && !admission.path("files").isEmpty()) {
@@ -350,6 +356,19 @@ final class Membership {
             throw new IllegalArgumentException(
                     "cannot reach controller %d at %s: start it, and open ports %d and %d between the nodes"
                             .formatted(first.id(), first.host(), first.port() - 1, first.port()));
+        }
+    }
+
+    private static void requireReachableBrokers(JsonNode admission) {
+        for (JsonNode broker : admission.path("brokers")) {
+            String address = broker.asString();
+            int colon = address.lastIndexOf(':');
+            if (!accepts(
+                    address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)))) {
+                throw new IllegalArgumentException(
+                        "cannot reach the broker at %s: check that this machine resolves its name, and open the port between the nodes"
+                                .formatted(address));
+            }
         }
     }
 

@@ -1,11 +1,14 @@
 package io.taffrail.standalone;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import io.taffrail.cli.command.SignIn;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -177,6 +180,48 @@ class JoinTest {
         assertThat(run("controller add 1@127.0.0.1:1")).contains("already a voter");
         assertThat(run("controller replace 1 9@127.0.0.1:1 --dry-run")).contains("would replace");
         assertThat(run("consume orders -o start -e")).containsOnlyOnce("first\n");
+    }
+
+    @Test
+    void aNodeWhoseKafkaPortIsUnreachableChangesNothing() throws Exception {
+        http = up("a", "--cluster", "--controller-port", "" + FreePorts.nextPair()).httpUrl();
+        String closed = "127.0.0.1:" + FreePorts.next();
+
+        assertThatThrownBy(() ->
+                        up(
+                                "b",
+                                "--join",
+                                http,
+                                "--controller-port",
+                                "" + FreePorts.nextPair(),
+                                "--set",
+                                "advertised.listeners=PLAINTEXT://" + closed))
+                .hasMessageContaining("cannot connect to the new node at " + closed);
+
+        assertThat(directory.resolve("b/member.properties")).doesNotExist();
+        assertThat(run("controller list").lines()).hasSize(2);
+    }
+
+    @Test
+    void aNodeThatCannotReachABrokerDoesNotJoin() throws Exception {
+        String closed = "127.0.0.1:" + FreePorts.next();
+        byte[] admission = "{\"brokers\":[\"%s\"]}".formatted(closed).getBytes(UTF_8);
+        var gateway = HttpServer.create(new InetSocketAddress("127.0.0.1", FreePorts.next()), 0);
+        gateway.createContext(
+                "/",
+                exchange -> {
+                    try (exchange) {
+                        exchange.sendResponseHeaders(200, admission.length);
+                        exchange.getResponseBody().write(admission);
+                    }
+                });
+        gateway.start();
+        try {
+            assertThatThrownBy(() -> join("b", "127.0.0.1:" + gateway.getAddress().getPort()))
+                    .hasMessageContaining("cannot reach the broker at " + closed);
+        } finally {
+            gateway.stop(0);
+        }
     }
 
     @Test

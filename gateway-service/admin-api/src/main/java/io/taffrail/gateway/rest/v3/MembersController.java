@@ -14,6 +14,7 @@ import io.taffrail.kernel.config.ClusterSettings;
 import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
@@ -100,6 +101,12 @@ public final class MembersController {
                     "The fields host and port must be the address of the new controller's quorum listener, but are %s and %s."
                             .formatted(host, port));
         }
+        int kafkaPort = Objects.requireNonNullElse(joining.kafkaPort(), 0);
+        if (kafkaPort < 0 || kafkaPort > PORT_MAX) {
+            throw Cluster.invalid(
+                    "The field kafka_port is %d, which is not a port. Use 0 to %d."
+                            .formatted(kafkaPort, PORT_MAX));
+        }
         if (!isJoinable) {
             throw Cluster.invalid(
                     "This node does not accept other nodes. Restart it with `taffrail up --cluster`. In a cluster of separate services, use `taffrail controller add`.");
@@ -120,7 +127,16 @@ public final class MembersController {
         if (validateOnly) {
             requireReachable(host, port);
             requireReachable(host, port - 1);
+            if (kafkaPort > 0) {
+                requireReachable(host, kafkaPort);
+            }
         }
+        List<String> brokers =
+                image.brokers().stream()
+                        .map(node -> node.endpoint(Endpoint.KAFKA))
+                        .filter(Objects::nonNull)
+                        .map(at -> at.host() + ":" + at.port())
+                        .toList();
         var peers =
                 new ArrayList<>(
                         quorum.voters().stream()
@@ -147,6 +163,7 @@ public final class MembersController {
                             true,
                             nodeSecretFile != null,
                             peers,
+                            brokers,
                             files));
         }
         if (!validateOnly
@@ -180,6 +197,7 @@ public final class MembersController {
                         false,
                         nodeSecretFile != null,
                         peers,
+                        brokers,
                         files));
     }
 
@@ -194,7 +212,7 @@ public final class MembersController {
                 });
     }
 
-    /** The joining node listens on its controller's ports while it waits for the response. */
+    /** The joining node listens on its ports while it waits for the response. */
     private static void requireReachable(String host, int port) {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), CONNECT_MS);

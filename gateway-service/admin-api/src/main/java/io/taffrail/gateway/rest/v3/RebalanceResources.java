@@ -96,10 +96,12 @@ final class RebalanceResources {
 
     /**
      * @param port of the new controller's quorum listener
+     * @param kafkaPort the new node's advertised port; null or 0 if it is not known yet
      */
     record JoinRequest(
             @Nullable String host,
             @Nullable Integer port,
+            @JsonProperty("kafka_port") @Nullable Integer kafkaPort,
             @Nullable Map<String, String> settings,
             @JsonProperty("validate_only") @Nullable Boolean validateOnly)
             implements StrictRequest {}
@@ -107,6 +109,7 @@ final class RebalanceResources {
     /**
      * @param isReplacement whether the node takes the ids of a lost node at the same address
      * @param peers all controllers including the new one, as {@code id@host:port}
+     * @param brokers the live ones, as {@code host:port}
      * @param files those of `taffrail secure` by their path in the data directory, if the cluster
      *     has them
      */
@@ -119,5 +122,6 @@ final class RebalanceResources {
             @JsonProperty("is_replacement") boolean isReplacement,
             @JsonProperty("requires_node_secret") boolean requiresNodeSecret,
             List<String> peers,
+            List<String> brokers,
             Map<String, String> files) {}
 }
