@@ -13,8 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -29,6 +31,9 @@ final class PullPolls {
 
     private static final long TURN_MS = 10_000;
 
+    /** How long a poll waits to learn whether the previous response could be written. */
+    private static final long RESPONSE_MS = 5_000;
+
     private final GroupServices services;
     private final String name;
     private final PullOptions options;
@@ -38,11 +43,15 @@ final class PullPolls {
 
     private final ReentrantLock turn = new ReentrantLock();
 
+    /** The number of a batch that could not be written and is not rewound yet, or 0. */
+    private final AtomicLong unsentNumber = new AtomicLong();
+
     // Guarded by the turn.
     private PullReader reader;
     private Set<UUID> topicIds = Set.of();
     private long number;
     private List<Range> lastBatch = List.of();
+    private CountDownLatch lastResponse = new CountDownLatch(0);
 
     /** What the last batch covered of one partition. */
     private record Range(PullSource source, Mark from, long to) {}
@@ -93,6 +102,11 @@ final class PullPolls {
                     Reason.BUSY, "another poll of consumer " + name + " is still in progress");
         }
         try {
+            if (!lastBatch.isEmpty() && (retry == null || retry != number)) {
+                // A poll that was cancelled over HTTP/2 is detected only by its failed write.
+                var _ = lastResponse.await(RESPONSE_MS, TimeUnit.MILLISECONDS);
+            }
+            rewindUnsent();
             requireConnected(isDisconnected);
             PullSource from = source.get();
             if (retry != null && retry == number && !lastBatch.isEmpty()) {
@@ -205,15 +219,20 @@ final class PullPolls {
 
     /** The response could not be written, so the next poll delivers its records again. */
     void unsent(PullBatch batch) {
+        unsentNumber.accumulateAndGet(batch.number(), Math::max);
         if (turn.tryLock()) {
             try {
-                if (batch.number() == number) {
-                    lastBatch.forEach(range -> range.source().rewind(range.from()));
-                    lastBatch = List.of();
-                }
+                rewindUnsent();
             } finally {
                 turn.unlock();
             }
+        }
+    }
+
+    private void rewindUnsent() {
+        if (unsentNumber.getAndSet(0) == number) {
+            lastBatch.forEach(range -> range.source().rewind(range.from()));
+            lastBatch = List.of();
         }
     }
 
@@ -273,6 +292,14 @@ final class PullPolls {
     }
 
     private PullBatch batch(List<PullPiece> pieces, PullGathering gathering) {
-        return new PullBatch(number, pieces, () -> budget.giveBack(gathering.takenBytes()));
+        var response = new CountDownLatch(1);
+        lastResponse = response;
+        return new PullBatch(
+                number,
+                pieces,
+                () -> {
+                    budget.giveBack(gathering.takenBytes());
+                    response.countDown();
+                });
     }
 }

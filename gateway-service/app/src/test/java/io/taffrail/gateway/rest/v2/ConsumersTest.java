@@ -4,12 +4,22 @@ import static io.taffrail.gateway.rest.v2.ConsumerProbe.JSON_V2;
 import static io.taffrail.gateway.rest.v2.ConsumerProbe.V2;
 import static io.taffrail.gateway.rest.v2.ConsumerProbe.errorCode;
 import static io.taffrail.gateway.rest.v2.ConsumerProbe.values;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.app.MemoryGateway;
+import io.taffrail.gateway.consume.PullBatch;
+import io.taffrail.gateway.consume.PullConsumer;
+import io.taffrail.gateway.consume.PullConsumers;
+import io.taffrail.gateway.consume.PullOptions;
+import io.taffrail.gateway.json.DataFormat;
+import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.TopicPartition;
+import java.io.ByteArrayOutputStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
@@ -334,6 +344,41 @@ class ConsumersTest {
         assertThat(http.abandon("/topics/abandoned/records?wait=60")).contains("\"records\":[]");
         http.produce("abandoned", "1");
         assertThat(values(http.get(path + "/records?timeout=10000"))).containsExactly(1);
+    }
+
+    @Test
+    void aPollDoesNotSkipTheRecordsOfAnEarlierResponseThatThenFails() throws Exception {
+        gateway.cluster().addTopic("overtaken", 1);
+        http.produce("overtaken", "1");
+        var options =
+                new PullOptions(
+                        DataFormat.JSON,
+                        PullOptions.Reset.EARLIEST,
+                        true,
+                        1,
+                        0,
+                        PullOptions.Offsets.OF_NEXT,
+                        Isolation.COMMITTED);
+        PullConsumer consumer =
+                gateway.beans(PullConsumers.class)
+                        .iterator()
+                        .next()
+                        .create(CallerAccess.unlimited(), "overtaken", "c", options);
+        consumer.subscribe(List.of("overtaken"));
+        var next = new FutureTask<>(() -> consumer.poll(10_000, 1 << 20, null, () -> false));
+
+        try (PullBatch cancelled = consumer.poll(10_000, 1 << 20, null, () -> false)) {
+            assertThat(cancelled.sizeBytes()).isGreaterThan("[]".length());
+            Thread thread = Thread.ofPlatform().start(next);
+            await().until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+            consumer.unsent(cancelled);
+        }
+
+        try (PullBatch batch = next.get()) {
+            var body = new ByteArrayOutputStream();
+            batch.writeTo(body);
+            assertThat(body.toString(UTF_8)).containsOnlyOnce("\"offset\":0");
+        }
     }
 
     @Test
