@@ -12,6 +12,7 @@ export function line(record: NewRecord): string {
   if (record.headers && !(Symbol.iterator in record.headers)) requirePlain("headers", record.headers);
   const pairs = record.headers && (Symbol.iterator in record.headers ? [...(record.headers as unknown as Map<string, unknown>)] : Object.entries(record.headers));
   const headers = pairs && Object.fromEntries(pairs.map(([name, value]) => [name, data(value)]));
+  if (pairs && (!pairs.every(Array.isArray) || Object.keys(headers!).length < pairs.length)) throw new TypeError("the headers are not unique names with values: pass an object, or header_list to repeat a name");
   const list = record.header_list?.map((pair) => pair.map((each) => data(each)));
   return `${stringifyJson({ ...record, key: data(record.key, record.key_format), value: data(record.value, record.value_format), headers, header_list: list })}\n`;
 }

@@ -10,6 +10,8 @@ import { type Settlement, Settlements } from "./settlements.js";
 const LOCK_MS_MAX = 12 * 3_600_000;
 const DELAY_MS_MAX = 7 * 24 * 3_600_000;
 const REASON_LENGTH_MAX = 500;
+/** Its code does not distinguish this error from that of a subscription which a stopping gateway has ended. */
+const QUEUE_DELETED_TITLE = "Group not found";
 
 export type Job<V = unknown> = Omit<WorkQueueRecord, "value"> & { value: V };
 
@@ -72,6 +74,12 @@ export async function work<V>(gateways: Gateways, topic: string, group: string, 
   try {
     for await (const connection of connections(gateways, options.signal)) {
       settlements.use((current = connection));
+      const { intercept } = connection;
+      let isDeleted = false;
+      connection.intercept = (frame) => {
+        isDeleted ||= frame.type === "error" && frame.title === QUEUE_DELETED_TITLE;
+        return intercept!(frame);
+      };
       // Jobs of an earlier connection keep their slots.
       const credit = concurrency - running.size;
       connection.send({ type: "subscribe", id: ID, group_type: "share", topics: [topic], group, lock_ms: lockMs, format: formats(options), credit });
@@ -85,6 +93,8 @@ export async function work<V>(gateways: Gateways, topic: string, group: string, 
           running.add(done);
         }
       }
+      // Another subscription would recreate the queue, and run all finished jobs again.
+      if (isDeleted && !options.signal?.aborted) throw connection.error;
       if (options.signal?.aborted) {
         // Closing the connection would release the jobs in progress.
         connection.send({ type: "pause", id: ID });

@@ -468,6 +468,23 @@ describe("the client", { concurrency: 4, timeout: 120_000 }, () => {
     assert.ok(retries[0] instanceof LockLostError);
   });
 
+  it("stops when its queue is deleted, but follows a recreated topic", async (test) => {
+    const { topic, client, create, write, queue, signal } = await setUp(test);
+    const jobs = [];
+    const worker = client.work(topic, topic, ({ value }) => jobs.push(value), { signal }).catch((error) => error);
+    const finish = async (value) => {
+      await write([value]);
+      await until(async () => jobs.includes(value) && (await queue()).accepted === 1);
+    };
+    await finish("old");
+    await admin("DELETE", `~/topics/${topic}`);
+    await create();
+    await finish("new");
+    await admin("DELETE", `/topics/${topic}/queues/${topic}`);
+    assert.ok((await worker) instanceof NotFoundError);
+    assert.deepEqual(jobs, ["old", "new"]);
+  });
+
   it("settles over HTTP when its connection is lost", async (test) => {
     const { topic, connect, proxy, write, queue, stop, signal } = await setUp(test, { silenceMs: 2000 });
     await write(["job"]);

@@ -58,6 +58,13 @@ it("rejects a record that would be stored empty or as a tombstone", async () => 
   assert.equal(stringifyJson([new Date(0), null]), '["1970-01-01T00:00:00.000Z",null]');
 });
 
+it("rejects headers that would not all be stored", async () => {
+  const client = new Taffrail("http://localhost:0", { timeoutMs: 0 });
+  for (const headers of [new URLSearchParams("a=1&a=2"), [["a", 1], ["a", 2]], new Set(["ab"])]) {
+    await assert.rejects(client.produce("t", { value: 1, headers }), { name: "TypeError", message: /header_list/ });
+  }
+});
+
 it("rejects invalid arguments before it connects", async () => {
   assert.throws(() => new Taffrail([]), /at least one URL/);
   assert.throws(() => new Taffrail("localhost:8080"), /invalid gateway URL localhost:8080: use http/);

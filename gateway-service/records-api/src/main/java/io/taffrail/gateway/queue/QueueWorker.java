@@ -17,6 +17,7 @@ import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueResult;
@@ -77,6 +78,8 @@ public final class QueueWorker {
     /** Records are unlocked even if the caller has lost its permissions. */
     private final WorkQueue unchecked;
 
+    private final @Nullable TopicImage openedTopic;
+
     private volatile boolean isStopped;
 
     /** Once it has found its queue, a worker must not undo a deletion. */
@@ -103,6 +106,7 @@ public final class QueueWorker {
         this.caller = caller;
         this.topic = topic;
         this.group = group;
+        this.openedTopic = services.metadata().image().topic(topic);
         this.permission = new ReadRight(caller, List.of(topic), group);
         this.unchecked = directory.of(topic, group, Access.toEverything(caller.now().caller()));
         this.session = unchecked.open(limit, this::createQueue);
@@ -132,6 +136,13 @@ public final class QueueWorker {
         if (!exists.equals(Answer.of(false))) {
             return exists.flatMap(_ -> unchecked.create().join());
         }
+        if (hasFoundQueue && isTopicDeleted()) {
+            // Clients follow a recreated topic, but stop when only their queue is deleted.
+            return Answer.refused(
+                    Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                    "topic %s was deleted: a new request reads the topic that now has its name"
+                            .formatted(topic));
+        }
         if (hasFoundQueue) {
             return Answer.refused(
                     Rejection.GROUP_ID_NOT_FOUND,
@@ -140,6 +151,10 @@ public final class QueueWorker {
         }
         return new QueueCreation(services, caller.now().caller())
                 .create(unchecked, topic, group, List.of());
+    }
+
+    private boolean isTopicDeleted() {
+        return openedTopic == null || services.metadata().image().topic(openedTopic.id()) == null;
     }
 
     /** Locks and delivers the records that are available now, and returns their receipts. */
