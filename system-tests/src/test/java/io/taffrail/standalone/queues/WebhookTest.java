@@ -226,6 +226,18 @@ class WebhookTest {
     }
 
     @Test
+    void theDefaultDeadLetterTopicGetsNoCopiesFromAnEarlierSetting() {
+        topic("leftover");
+        String copy = "errors.deadletterqueue.copy.record.enable";
+        String configs = "{'" + copy + "':true,'errors.deadletterqueue.topic.name':null}";
+        call(201, "PUT " + queue("leftover"), "{'configs':" + configs + "}");
+
+        create("leftover", "");
+
+        assertThat(get(queue("leftover")).get("configs").get(copy).asString()).isEqualTo("false");
+    }
+
+    @Test
     void aBadRecordIsDeadLetteredAndRedrivenWhileItsKeyWaits() {
         topic("poison");
         receiver.on(

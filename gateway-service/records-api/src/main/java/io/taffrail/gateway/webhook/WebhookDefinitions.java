@@ -6,6 +6,7 @@ import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.WorkQueue;
+import io.taffrail.gateway.queue.DeadLetterCopies;
 import io.taffrail.gateway.queue.QueueCreation;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.kernel.access.Access;
@@ -60,7 +61,7 @@ public final class WebhookDefinitions {
         requested.forEach(each -> defaults.remove(each.name()));
         List<ConfigChange> all = new ArrayList<>(requested);
         defaults.forEach((name, value) -> all.add(new ConfigChange(name, value)));
-        return all;
+        return DeadLetterCopies.addTo(all, image, id.group());
     }
 
     /** All webhooks share it, so its dead letters do not contain their records. */
