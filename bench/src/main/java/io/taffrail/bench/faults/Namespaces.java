@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A network namespace for each node, all on one bridge; the loads are outside, at the bridge. Where
@@ -16,6 +17,13 @@ final class Namespaces implements AutoCloseable {
 
     private static final String BRIDGE = "tf-bridge";
     private static final Pattern LINK = Pattern.compile("^\\d+: (tf-v\\d+)@");
+    private static final String OUT_CHAIN =
+            "add chain inet faults out { type filter hook output priority 0 ; policy accept ; }";
+
+    /** The local port, and the peer's address and port, in a line of {@code ss}. */
+    private static final Pattern CONNECTION =
+            Pattern.compile(":(\\d+) +(?:\\[::ffff:)?([0-9.]+)]?:(\\d+)");
+
     private static final String SUBNET = "10.209.77.";
     private static final String OUTSIDE = SUBNET + "1";
 
@@ -110,10 +118,7 @@ final class Namespaces implements AutoCloseable {
 
     /** From now on nothing that the node sends arrives anywhere, not even outside the cluster. */
     void cutOutbound(String node) throws IOException, InterruptedException {
-        in(
-                node,
-                "nft",
-                "add chain inet faults out { type filter hook output priority 0 ; policy accept ; }");
+        in(node, "nft", OUT_CHAIN);
         in(node, "nft", "add rule inet faults out oif eth0 drop");
     }
 
@@ -123,6 +128,27 @@ final class Namespaces implements AutoCloseable {
                 node,
                 "nft",
                 "add rule inet faults in iif eth0 numgen random mod 100 < " + percent + " drop");
+    }
+
+    /**
+     * Drops the packets of the node's open connections to other nodes, as if its machine had been
+     * replaced. New connections work.
+     */
+    void silenceConnections(String node) throws IOException, InterruptedException {
+        String rules =
+                CONNECTION
+                        .matcher(Shell.run("ip", "netns", "exec", namespace(node), "ss", "-Htn"))
+                        .results()
+                        .filter(each -> addresses.containsValue(each.group(2)))
+                        .map(each ->
+                                ("; add rule inet faults in ip saddr %2$s tcp sport %3$s tcp dport %1$s drop"
+                                                + "; add rule inet faults out ip daddr %2$s tcp dport %3$s tcp sport %1$s drop")
+                                        .formatted(each.group(1), each.group(2), each.group(3)))
+                        .collect(Collectors.joining());
+        if (rules.isEmpty()) {
+            throw new IllegalStateException(node + " has no connection to another node");
+        }
+        in(node, "nft", OUT_CHAIN + rules);
     }
 
     /** Everything of the node arrives again. */

@@ -26,6 +26,7 @@ final class NetworkCuts {
         all.addAll(amongNodes());
         for (Role role : Role.values()) {
             all.add(flapping(role));
+            all.add(replaceMachine(role));
         }
         all.add(
                 Fault.ofNetwork(
@@ -125,6 +126,19 @@ final class NetworkCuts {
             context.heal();
             context.cluster().awaitWhole();
         }
+    }
+
+    /** The cluster must recover while the old connections are still silent. */
+    private static Fault replaceMachine(Role role) {
+        return Fault.ofNetwork(
+                "replace-machine" + suffix(role),
+                title(role) + ", restarted without closing its connections",
+                context -> {
+                    Node node = role.in(context);
+                    context.cluster().network().silenceConnections(node.name());
+                    context.killAndRestart(List.of(node));
+                    context.cluster().awaitWhole();
+                });
     }
 
     private static Fault flapping(Role role) {

@@ -64,6 +64,7 @@ public final class RatisMetadataLog implements MetadataLog {
     private @Nullable QuorumJoin admission;
     private volatile @Nullable RatisVoters voters;
     private @Nullable VoterAudit audit;
+    private @Nullable SilentPeers silentPeers;
     private @Nullable DiskWatch diskWatch;
 
     /** The last entry that was applied before the server was suspended. */
@@ -180,6 +181,8 @@ public final class RatisMetadataLog implements MetadataLog {
             var auditing = new VoterAudit(config, raft, transfer, clock);
             audit = auditing;
             auditing.start();
+            silentPeers = new SilentPeers(raft);
+            silentPeers.start();
         }
         if (mustBeAdmitted) {
             var asking = new QuorumJoin(config, raft, marker);
@@ -359,6 +362,9 @@ public final class RatisMetadataLog implements MetadataLog {
         QuorumJoin asking = admission;
         if (asking != null) {
             asking.close();
+        }
+        if (silentPeers != null) {
+            silentPeers.close();
         }
         VoterAudit auditing = audit;
         if (auditing != null) {
