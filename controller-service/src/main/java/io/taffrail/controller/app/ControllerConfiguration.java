@@ -10,6 +10,7 @@ import io.taffrail.controller.projection.ProjectionTailer;
 import io.taffrail.controller.quorum.MetadataLog;
 import io.taffrail.controller.quorum.QuorumConfig;
 import io.taffrail.controller.quorum.RatisMetadataLog;
+import io.taffrail.controller.quorum.RequiredSecurity;
 import io.taffrail.controller.rest.EventController;
 import io.taffrail.controller.rest.MetadataController;
 import io.taffrail.controller.rest.Problems;
@@ -69,6 +70,7 @@ public class ControllerConfiguration {
             ControllerProperties properties,
             MeterRegistry registry,
             NodeSecurity controllerSecurity,
+            NodeTrust trust,
             JoinedControllers joined,
             ObjectProvider<MetadataLog> self)
             throws IOException {
@@ -88,6 +90,11 @@ public class ControllerConfiguration {
                         clock,
                         new SecureRandom().nextLong(),
                         ControllerConfiguration::halt);
+        log.listen(
+                RequiredSecurity.check(
+                        quorum.directory(),
+                        controllerSecurity.protections(),
+                        trust.isTransition()));
         log.useReserve(
                 DiskReserve.ofController(
                         Disk.real(), Files.createDirectories(properties.dataDir())));

@@ -11,6 +11,7 @@ import io.taffrail.kernel.config.ListenerSettings;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.security.ListenerSecurity.Mechanism;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +40,7 @@ public final class NodeSecurity implements AutoCloseable {
     private static final int IDLE_S = 30;
 
     private final ListenerSettings settings;
+    private final boolean hasAuthorizer;
     private final NodeTrust trust;
     private final @Nullable NodeSecret secret;
     private final Set<Principal> superUsers;
@@ -57,6 +59,7 @@ public final class NodeSecurity implements AutoCloseable {
             Clock clock,
             Supplier<AccessImage> users) {
         this.settings = new ListenerSettings(properties);
+        this.hasAuthorizer = hasRules(properties);
         this.trust = trust;
         this.superUsers =
                 AccessConfigs.superUsers(properties.getOrDefault(AccessConfigs.SUPER_USERS, ""));
@@ -108,6 +111,21 @@ public final class NodeSecurity implements AutoCloseable {
         return name.equals(Endpoint.KAFKA)
                 ? ofNodes(settings.own(), false)
                 : listener(name, null, false);
+    }
+
+    /** The protections that the settings enable. Controllers store these names. */
+    public List<String> protections() {
+        List<String> enabled = new ArrayList<>();
+        if (settings.knowsClients(settings.own())) {
+            enabled.add("broker authentication");
+        }
+        if (settings.knowsClients(settings.ofControllers())) {
+            enabled.add("controller authentication");
+        }
+        if (hasAuthorizer) {
+            enabled.add("authorization");
+        }
+        return enabled;
     }
 
     /** How work runs on this node that was configured without credentials. */

@@ -1,0 +1,80 @@
+package io.taffrail.controller.quorum;
+
+import io.taffrail.kernel.metadata.MetadataEntry;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file {@code security}, which lists the protections that the cluster has run with. It is
+ * beside the log rather than in it, so that a controller can check it before it opens a port.
+ */
+public final class RequiredSecurity implements MetadataLog.Listener {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RequiredSecurity.class);
+
+    private static final short LEVEL = 7;
+
+    private final Path file;
+    private final List<String> enabled;
+    private boolean isRecorded;
+
+    private RequiredSecurity(Path file, List<String> enabled, boolean isRecorded) {
+        this.file = file;
+        this.enabled = enabled;
+        this.isRecorded = isRecorded;
+    }
+
+    /**
+     * @param enabled the protections that this controller's settings enable
+     * @param isTransition whether the operator is turning security on or off
+     * @return a listener that records them
+     * @throws IllegalStateException if a recorded protection is not enabled
+     */
+    public static RequiredSecurity check(Path directory, List<String> enabled, boolean isTransition)
+            throws IOException {
+        Path file = directory.resolve("security");
+        if (isTransition) {
+            Files.deleteIfExists(file);
+            return new RequiredSecurity(file, enabled, true);
+        }
+        List<String> recorded = Files.exists(file) ? Files.readAllLines(file) : List.of();
+        List<String> missing = recorded.stream().filter(each -> !enabled.contains(each)).toList();
+        if (!missing.isEmpty()) {
+            throw new IllegalStateException(
+                    ("this cluster is secured, but the settings do not enable %s: restore the security"
+                                    + " settings, such as security.properties or docker-compose.secured.yml. To turn"
+                                    + " security off, start once with taffrail.security.transition=true")
+                            .formatted(String.join(", ", missing)));
+        }
+        return new RequiredSecurity(file, enabled, recorded.containsAll(enabled));
+    }
+
+    @Override
+    public void onApplied(MetadataEntry entry, MetadataImage before, MetadataImage after) {
+        onSnapshot(after);
+    }
+
+    @Override
+    public void onSnapshot(MetadataImage image) {
+        if (isRecorded || image.featureLevel(RulesLevels.FEATURE) < LEVEL) {
+            return;
+        }
+        try {
+            RatisStateMachine.write(
+                    file, (String.join("\n", enabled) + "\n").getBytes(StandardCharsets.UTF_8));
+            isRecorded = true;
+        } catch (IOException e) {
+            LOG.warn("cannot write {}; the next metadata change retries: {}", file, e.toString());
+        }
+    }
+
+    @Override
+    public void onLeadership(boolean isLeader) {}
+}
