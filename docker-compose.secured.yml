@@ -5,6 +5,7 @@
 #   curl --cacert clients/ca.pem -u admin https://localhost:8080/topics
 #
 # The first start creates the certificates and the first user. They are stored in the volume `secured`.
+# Later starts renew the node certificate, and add TAFFRAIL_HOST to it. Give both files to every later `docker compose up`.
 
 x-security: &security
   KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: KAFKA:SASL_SSL,HOST:SASL_SSL,CONTROLLER:SASL_SSL
@@ -34,7 +35,8 @@ services:
       - bash
       - -c
       - >-
-        [[ -e /secured/security.properties ]] || /opt/taffrail/bin/taffrail secure --data /secured --admin admin
+        set -e; if [[ -e /secured/security.properties ]]; then set -- --renew; else set -- --admin admin; fi;
+        [[ $$1 == --renew && ! -e /secured/security/ca.key ]] || /opt/taffrail/bin/taffrail secure --data /secured "$$@"
         --host "${TAFFRAIL_HOST:-localhost}"
         --host controller-1 --host controller-2 --host controller-3
         --host broker-1 --host broker-2 --host broker-3 --host gateway-1 --host gateway-2;
@@ -52,8 +54,11 @@ services:
   broker-1: {<<: *secured, environment: *security}
   broker-2: {<<: *secured, environment: *security}
   broker-3: {<<: *secured, environment: *security}
-  gateway-1: {<<: *secured, environment: *security}
-  gateway-2: {<<: *secured, environment: *security}
+  gateway-1: &gateway
+    <<: *secured
+    # For `docker compose exec gateway-1 taffrail …`, which runs as the first user.
+    environment: {<<: *security, TAFFRAIL_CONFIG: /secured/clients/client.properties, TAFFRAIL_HTTP: "https://localhost:8080"}
+  gateway-2: *gateway
 
   # Authenticates as the first user. In production, create a dedicated user (docs/guides/kafka-connect.md).
   connect: {<<: *secured, environment: {TAFFRAIL_CONFIG: /secured/clients/client.properties}}

@@ -20,15 +20,7 @@ final class HostNames {
      * @throws CommandFailure naming what is neither a name nor an address
      */
     static List<String> of(List<String> given) {
-        Set<String> names = new LinkedHashSet<>();
-        for (String name : given) {
-            if (!NodeCertificate.isAddress(name) && !name.matches(NAME)) {
-                throw new CommandFailure(
-                        "--host '%s' is not a host name or IP address. Omit the scheme and port."
-                                .formatted(name));
-            }
-            names.add(name);
-        }
+        Set<String> names = new LinkedHashSet<>(checked(given));
         names.addAll(List.of("localhost", "127.0.0.1", "::1"));
         try {
             String own = InetAddress.getLocalHost().getHostName();
@@ -39,5 +31,16 @@ final class HostNames {
             // A machine whose name has no address; the other names remain.
         }
         return List.copyOf(names);
+    }
+
+    static List<String> checked(List<String> given) {
+        for (String name : given) {
+            if (!NodeCertificate.isAddress(name) && !name.matches(NAME)) {
+                throw new CommandFailure(
+                        "--host '%s' is not a host name or IP address. Omit the scheme and port."
+                                .formatted(name));
+            }
+        }
+        return given;
     }
 }

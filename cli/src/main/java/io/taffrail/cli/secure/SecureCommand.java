@@ -46,6 +46,12 @@ public final class SecureCommand implements Callable<Integer> {
     private boolean isReset;
 
     @Option(
+            names = "--renew",
+            description =
+                    "Issue a new certificate for a secured directory, with the same CA and names, and those of --host.")
+    private boolean isRenewal;
+
+    @Option(
             names = "--host",
             paramLabel = "NAME",
             description =
@@ -61,6 +67,10 @@ public final class SecureCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var folder = new SecuredFolder(data.toAbsolutePath().normalize());
+        if (isRenewal) {
+            renew(folder);
+            return 0;
+        }
         String admin =
                 adminOption != null
                         ? adminOption
@@ -103,6 +113,24 @@ public final class SecureCommand implements Callable<Integer> {
             System.out.print(folder.instructions(admin, password, names.getFirst()));
         }
         return 0;
+    }
+
+    private void renew(SecuredFolder folder) throws IOException, InterruptedException {
+        if (isReset || adminOption != null) {
+            throw new CommandFailure(
+                    "--renew changes only the certificate. Remove --admin and --reset-password.");
+        }
+        List<String> names = folder.namesWith(HostNames.checked(hosts));
+        if (!dryRun) {
+            folder.renew(names);
+        }
+        if (as.isJson()) {
+            Output.json(System.out, Map.of("names", names, "dry_run", dryRun));
+        } else {
+            System.out.printf(
+                    "%s the certificate for %s%n",
+                    dryRun ? "would renew" : "renewed", String.join(", ", names));
+        }
     }
 
     private void resetPassword(SecuredFolder folder, String admin) throws IOException {

@@ -7,9 +7,11 @@ import io.taffrail.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
@@ -41,7 +43,7 @@ final class SecuredFolder {
                 throw new CommandFailure(
                         ("%s exists, so this directory is already secured. To add a"
                                         + " user, run `taffrail user add NAME`. If the password is lost,"
-                                        + " add --reset-password. To start over,"
+                                        + " add --reset-password. To add a host name, add --renew. To start over,"
                                         + " move %s, %s and %s elsewhere.")
                                 .formatted(data.resolve(name), SETTINGS, OF_NODE, OF_CLIENTS));
             }
@@ -79,10 +81,55 @@ final class SecuredFolder {
 
     /** Puts all of it in its place; the settings come last, since they make it count. */
     void finish(Path written) throws IOException {
+        giveToOwner(written);
         for (String name : List.of(OF_NODE, OF_CLIENTS, SETTINGS)) {
             Files.move(written.resolve(name), data.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         }
         Files.delete(written);
+    }
+
+    /** The names in the node's certificate, followed by the additional ones. */
+    List<String> namesWith(List<String> additional) throws IOException {
+        return Stream.concat(NodeCertificate.names(read("node.pem")).stream(), additional.stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Replaces the node's certificate with one from the same CA. */
+    void renew(List<String> names) throws IOException, InterruptedException {
+        Path work = beginAnew();
+        try {
+            Path renewed = work.resolve("node.pem");
+            write(
+                    renewed,
+                    NodeCertificate.issue(work, names, read("ca.pem"), read("ca.key")).node());
+            giveToOwner(work);
+            Files.move(
+                    renewed,
+                    data.resolve(OF_NODE).resolve("node.pem"),
+                    StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            delete(work);
+        }
+    }
+
+    private String read(String name) {
+        return TextFile.read(
+                data.resolve(OF_NODE).resolve(name),
+                "--renew needs a directory that `taffrail secure` has secured.");
+    }
+
+    /** A service runs as the owner of its data directory, and could not read root's files. */
+    private void giveToOwner(Path written) throws IOException {
+        if (Files.getOwner(written).getName().equals("root")) {
+            try (Stream<Path> all = Files.walk(written)) {
+                for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.getFileAttributeView(
+                                    each, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                            .setOwner(Files.getOwner(data));
+                }
+            }
+        }
     }
 
     private static void write(Path file, String text) throws IOException {

@@ -97,6 +97,29 @@ class SecureCommandTest {
     }
 
     @Test
+    void aRenewalAddsNamesAndKeepsTheCaAndThePassword() throws Exception {
+        assertThat(run("--renew")).isNotZero();
+        run("--host", "first.example.org");
+        Path node = data.resolve("security/node.pem");
+        String before = Files.readString(node);
+        String clients = Files.readString(data.resolve("clients/client.properties"));
+
+        assertThat(run("--renew", "--host", "second.example.org", "--dry-run")).isZero();
+        assertThat(node).hasContent(before);
+        assertThat(run("--renew", "--host", "second.example.org")).isZero();
+
+        X509Certificate renewed = certificates(Files.readString(node)).getFirst();
+        renewed.verify(certificates(before).getLast().getPublicKey());
+        assertThat(renewed.getSubjectX500Principal().getName()).isEqualTo("CN=first.example.org");
+        assertThat(renewed.getSubjectAlternativeNames())
+                .<Object>extracting(name -> name.get(1))
+                .contains("first.example.org", "second.example.org", "localhost", "127.0.0.1");
+        assertThat(data.resolve("clients/client.properties")).hasContent(clients);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(node)))
+                .isEqualTo("rw-------");
+    }
+
+    @Test
     void aHostWithASchemeIsRefusedWithWhatToWrite() {
         assertThatThrownBy(() -> HostNames.of(List.of("https://a.example")))
                 .hasMessageContaining("Omit the scheme and port");

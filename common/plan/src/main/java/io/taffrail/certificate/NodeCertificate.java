@@ -15,6 +15,7 @@ import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -32,6 +33,7 @@ import java.util.stream.Collectors;
 public record NodeCertificate(String authority, String authorityKey, String node) {
 
     private static final String STORE_PASSWORD = "TAFFRAIL_STORE_PASSWORD";
+    private static final String AUTHORITY_NAME = "CN=Taffrail ";
     private static final int AUTHORITY_DAYS = 3650;
 
     /** Browsers and Apple's clients take none that is valid for longer. */
@@ -52,7 +54,7 @@ public record NodeCertificate(String authority, String authorityKey, String node
                 password,
                 List.of(
                         "-alias", "ca",
-                        "-dname", "CN=Taffrail " + names.getFirst(),
+                        "-dname", AUTHORITY_NAME + names.getFirst(),
                         "-validity", "" + AUTHORITY_DAYS,
                         "-ext", "bc:c=ca:true",
                         "-ext", "ku:c=keyCertSign,cRLSign"));
@@ -87,6 +89,35 @@ public record NodeCertificate(String authority, String authorityKey, String node
             throw new IOException("cannot read the cluster's CA: " + e.getMessage(), e);
         }
         return signNode(store, password, names);
+    }
+
+    /**
+     * The host names and addresses of the first certificate in a PEM text.
+     *
+     * @throws IOException if {@link #make} did not create its CA
+     */
+    public static List<String> names(String pem) throws IOException {
+        String certificates = pem.substring(Math.max(0, pem.indexOf("-----BEGIN CERTIFICATE")));
+        try {
+            var first =
+                    (X509Certificate)
+                            CertificateFactory.getInstance("X.509")
+                                    .generateCertificate(
+                                            new ByteArrayInputStream(
+                                                    certificates.getBytes(
+                                                            StandardCharsets.US_ASCII)));
+            String issuer = first.getIssuerX500Principal().getName();
+            if (!issuer.startsWith(AUTHORITY_NAME)) {
+                throw new IOException(
+                        "The node's certificate is from %s. Renew it with that CA."
+                                .formatted(issuer));
+            }
+            return first.getSubjectAlternativeNames().stream()
+                    .map(name -> String.valueOf(name.get(1)))
+                    .toList();
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot read the node's certificate: " + e.getMessage(), e);
+        }
     }
 
     /** The SHA-256 hash of a certificate, by which an invitation identifies a gateway. */
