@@ -1,5 +1,7 @@
 # All supported values. values.schema.json rejects any others.
 
+# For the `condition` of a parent chart. This chart does not read it.
+enabled: true
 # The prefix of all resource names. Defaults to the release name.
 nameOverride: ""
 # The DNS domain of the Kubernetes cluster. Controllers use fully qualified names, because a pod finds its own in /etc/hosts before DNS has it.
@@ -102,6 +104,12 @@ connect:
 # Whether pods of the same role run on different nodes: soft (preferred), hard (required) or none. Pods are always spread across zones if possible.
 antiAffinity: soft
 
+# With OnDelete, an upgrade restarts no pod of a StatefulSet, and a pod gets the new values when you delete it.
+updateStrategy: RollingUpdate
+
+# Leaves the pods' user, group and fsGroup to the platform, as OpenShift's default policy requires. Otherwise they are 10001.
+platformAssignsUser: false
+
 # The node label that provides the rack, used for replica placement and for fetching from the closest replica. An init container reads it, which requires a ClusterRole.
 rack:
   enabled: true
@@ -166,7 +174,7 @@ ingress:
 # Restricts which pods can connect. Without security.enabled, nothing else restricts access.
 networkPolicy:
   enabled: false
-  # NetworkPolicyPeers that may connect to the Kafka and HTTP ports of brokers and gateways; defaults to all pods in the namespace.
+  # NetworkPolicyPeers that may connect to the Kafka and HTTP ports of brokers and gateways; defaults to all pods in the namespace. An empty list allows none.
   clients:
     - podSelector: {}
   # NetworkPolicyPeers that may read the metrics of all pods.

@@ -2,16 +2,19 @@
 controller:
   replicas: 1
   storage: {size: 1Gi}
-  resources: {}
+  resources:
+    requests: {cpu: 100m, memory: 384Mi}
 broker:
   replicas: 1
   heap: 256m
   directMemory: 256m
   storage: {size: 1Gi}
-  resources: {}
+  resources:
+    requests: {cpu: 100m, memory: 384Mi}
 gateway:
   replicas: 1
-  resources: {}
+  resources:
+    requests: {cpu: 100m, memory: 384Mi}
 settings:
   default.replication.factor: "1"
   offsets.topic.replication.factor: "1"

@@ -7,9 +7,11 @@ enableServiceLinks: false
 terminationGracePeriodSeconds: 60
 securityContext:
   runAsNonRoot: true
+{{- if not $root.Values.platformAssignsUser }}
   runAsUser: 10001
   runAsGroup: 10001
   fsGroup: 10001
+{{- end }}
   fsGroupChangePolicy: OnRootMismatch
   seccompProfile: {type: RuntimeDefault}
 {{- with $root.Values.image.pullSecrets }}
@@ -89,6 +91,15 @@ readinessProbe:
 {{- with (index . 1).env }}
 {{ toYaml . }}
 {{- end }}
+{{- end -}}
+
+{{/* Keeps the last of several variables with one name, because server-side apply rejects duplicates. Argument: the variables as YAML */}}
+{{- define "taffrail.uniqueEnv" -}}
+{{- $kept := list -}}{{- $seen := dict -}}
+{{- range fromYamlArray . | reverse -}}
+{{- if not (hasKey $seen .name) }}{{ $kept = prepend $kept . }}{{ $_ := set $seen .name true }}{{ end -}}
+{{- end -}}
+{{- toYaml $kept -}}
 {{- end -}}
 
 {{/* The pod's number in its StatefulSet. */}}

@@ -118,6 +118,25 @@
 {{- end -}}
 {{- end -}}
 
+{{/* A rolling update starts at the highest ordinal, and does not wait for a lower pod that is down. Argument: (list $ "broker" StatefulSet) */}}
+{{- define "taffrail.checkPods" -}}
+{{- $root := index . 0 -}}{{- $kind := index . 1 -}}{{- $live := index . 2 -}}
+{{- $down := "" -}}
+{{- range until (min $live.spec.replicas (get $root.Values $kind).replicas | int) -}}
+{{- $name := printf "%s-%d" $live.metadata.name . -}}
+{{- $pod := lookup "v1" "Pod" $root.Release.Namespace $name -}}
+{{- $isReady := false -}}
+{{- range dig "status" "conditions" list $pod -}}
+{{- if eq .type "Ready" }}{{ $isReady = and (eq .status "True") (not $pod.metadata.deletionTimestamp) }}{{ end -}}
+{{- end -}}
+{{- if not $isReady -}}
+{{- $down = $name -}}
+{{- else if and $down (ne (default "" $root.Values.updateStrategy) "OnDelete") -}}
+{{- fail (printf "Pod %s is not ready, and this upgrade could also stop %s. Wait until it is ready. If it needs the new values, upgrade with updateStrategy=OnDelete, which restarts no pod, and delete %s. See docs/guides/kubernetes-operations.md." $down $name $down) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
 {{/* Helm deletes a workload without waiting for its replacement. */}}
 {{- define "taffrail.checkGateways" -}}
 {{- $name := printf "%s-gateway" (include "taffrail.name" .) -}}
@@ -129,6 +148,7 @@
 {{- if has $kind $kinds -}}
 {{- $isServed = not (empty (include "taffrail.isRolledOut" .)) -}}
 {{- include "taffrail.checkSecurity" (list $ .) -}}
+{{- if eq $kind "StatefulSet" }}{{ include "taffrail.checkPods" (list $ "gateway" .) }}{{ end -}}
 {{- else if gt (int (default dict .status).readyReplicas) 0 -}}
 {{- $dropped = $kind -}}
 {{- end -}}

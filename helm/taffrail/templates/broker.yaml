@@ -33,7 +33,7 @@ spec:
   serviceName: {{ $name }}-brokers
   replicas: {{ .Values.broker.replicas }}
   podManagementPolicy: Parallel
-  updateStrategy: {type: RollingUpdate}
+  updateStrategy: {type: {{ default "RollingUpdate" .Values.updateStrategy }}}
   # A broker is ready when it is in sync again; only then does Kubernetes restart the next one.
   minReadySeconds: 5
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
@@ -60,33 +60,7 @@ spec:
 {{- if .Values.external.enabled }}
             - {name: external, containerPort: 19092}
 {{- end }}
-          env:
-            - name: POD_NAME
-              valueFrom:
-                fieldRef: {fieldPath: metadata.name}
-            - name: TAFFRAIL_INDEX
-{{- include "taffrail.index" . | nindent 14 }}
-            - name: TAFFRAIL_BROKER_NODEID
-              value: $(TAFFRAIL_INDEX)
-            - name: TAFFRAIL_BROKER_CONTROLLERS
-              value: {{ include "taffrail.controllers" . }}
-            - name: TAFFRAIL_BROKER_ADVERTISEDHOST
-              value: $(POD_NAME).{{ include "taffrail.podDomain" (list . "brokers") }}
-{{- if .Values.rack.enabled }}
-            - name: TAFFRAIL_RACK_FILE
-              value: /run/taffrail/rack
-{{- end }}
-{{- if .Values.external.enabled }}
-            - name: TAFFRAIL_BROKER_FURTHERLISTENERS
-              value: EXTERNAL://0.0.0.0:19092
-            - name: TAFFRAIL_BROKER_FURTHERADVERTISED
-              value: {{ printf "EXTERNAL://%s" .Values.external.advertised.broker | quote }}
-{{- end }}
-{{- include "taffrail.securityEnv" . | nindent 12 }}
-{{- if .Values.security.enabled }}
-{{- include "taffrail.httpTlsEnv" (list . "broker") | nindent 12 }}
-{{- end }}
-{{- include "taffrail.env" (list . .Values.broker) | nindent 12 }}
+          env: {{- include "taffrail.brokerEnv" . | include "taffrail.uniqueEnv" | nindent 12 }}
 {{- include "taffrail.probes" (ternary "HTTPS" "HTTP" .Values.security.enabled) | nindent 10 }}
           resources: {{- toYaml .Values.broker.resources | nindent 12 }}
           securityContext: {{- include "taffrail.containerSecurity" . | nindent 12 }}
@@ -111,3 +85,32 @@ spec:
 {{- include "taffrail.rackVolumes" . | nindent 8 }}
 {{- end }}
   volumeClaimTemplates: {{- include "taffrail.claim" (list . "broker" .Values.broker.storage) | nindent 4 }}
+
+{{- define "taffrail.brokerEnv" }}
+- name: POD_NAME
+  valueFrom:
+    fieldRef: {fieldPath: metadata.name}
+- name: TAFFRAIL_INDEX
+{{- include "taffrail.index" . | nindent 2 }}
+- name: TAFFRAIL_BROKER_NODEID
+  value: $(TAFFRAIL_INDEX)
+- name: TAFFRAIL_BROKER_CONTROLLERS
+  value: {{ include "taffrail.controllers" . }}
+- name: TAFFRAIL_BROKER_ADVERTISEDHOST
+  value: $(POD_NAME).{{ include "taffrail.podDomain" (list . "brokers") }}
+{{- if .Values.rack.enabled }}
+- name: TAFFRAIL_RACK_FILE
+  value: /run/taffrail/rack
+{{- end }}
+{{- if .Values.external.enabled }}
+- name: TAFFRAIL_BROKER_FURTHERLISTENERS
+  value: EXTERNAL://0.0.0.0:19092
+- name: TAFFRAIL_BROKER_FURTHERADVERTISED
+  value: {{ printf "EXTERNAL://%s" .Values.external.advertised.broker | quote }}
+{{- end }}
+{{ include "taffrail.securityEnv" . }}
+{{- if .Values.security.enabled }}
+{{ include "taffrail.httpTlsEnv" (list . "broker") }}
+{{- end }}
+{{ include "taffrail.env" (list . .Values.broker) }}
+{{- end }}

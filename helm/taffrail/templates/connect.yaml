@@ -36,41 +36,7 @@ spec:
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           ports:
             - {name: http, containerPort: 8083}
-          env:
-            - name: TAFFRAIL_HEAP
-              value: {{ .Values.connect.heap | quote }}
-            - name: CONNECT_BOOTSTRAP_SERVERS
-              value: {{ include "taffrail.bootstrap" . }}
-            # Workers forward requests to each other.
-            - name: CONNECT_REST_ADVERTISED_HOST_NAME
-              valueFrom:
-                fieldRef: {fieldPath: status.podIP}
-{{- if $authenticates }}
-{{- $user := required "connect.userSecretName is empty: with security.enabled, workers must authenticate; specify a secret with username and password" .Values.connect.userSecretName }}
-            - name: WORKER_USER
-              valueFrom:
-                secretKeyRef: {name: {{ $user | quote }}, key: username}
-            - name: WORKER_PASSWORD
-              valueFrom:
-                secretKeyRef: {name: {{ $user | quote }}, key: password}
-            - name: CONNECT_SECURITY_PROTOCOL
-              value: SASL_SSL
-            - name: CONNECT_SASL_MECHANISM
-              value: SCRAM-SHA-512
-            - name: CONNECT_SASL_JAAS_CONFIG
-              value: 'org.apache.kafka.common.security.scram.ScramLoginModule required username="$(WORKER_USER)" password="$(WORKER_PASSWORD)";'
-            - name: CONNECT_SSL_TRUSTSTORE_TYPE
-              value: PEM
-            - name: CONNECT_SSL_TRUSTSTORE_LOCATION
-              value: /etc/taffrail/tls/ca.crt
-{{- end }}
-{{- range $setting, $value := .Values.connect.settings }}
-            - name: CONNECT_{{ $setting | replace "_" "__" | replace "-" "___" | replace "." "_" | upper }}
-              value: {{ $value | toString | quote }}
-{{- end }}
-{{- with .Values.connect.env }}
-{{- toYaml . | nindent 12 }}
-{{- end }}
+          env: {{- include "taffrail.connectEnv" (list . $authenticates) | include "taffrail.uniqueEnv" | nindent 12 }}
           # A worker is ready once it has read the shared state. Start-up scans all plugins.
           startupProbe:
             httpGet: {path: /health, port: http}
@@ -118,5 +84,45 @@ spec:
             secretName: {{ include "taffrail.tlsSecret" . | quote }}
             items: [{key: ca.crt, path: ca.crt}]
             defaultMode: 0440
+{{- end }}
+{{- end }}
+
+{{- define "taffrail.connectEnv" }}
+{{- $authenticates := index . 1 }}
+{{- with index . 0 }}
+- name: TAFFRAIL_HEAP
+  value: {{ .Values.connect.heap | quote }}
+- name: CONNECT_BOOTSTRAP_SERVERS
+  value: {{ include "taffrail.bootstrap" . }}
+# Workers forward requests to each other.
+- name: CONNECT_REST_ADVERTISED_HOST_NAME
+  valueFrom:
+    fieldRef: {fieldPath: status.podIP}
+{{- if $authenticates }}
+{{- $user := required "connect.userSecretName is empty: with security.enabled, workers must authenticate; specify a secret with username and password" .Values.connect.userSecretName }}
+- name: WORKER_USER
+  valueFrom:
+    secretKeyRef: {name: {{ $user | quote }}, key: username}
+- name: WORKER_PASSWORD
+  valueFrom:
+    secretKeyRef: {name: {{ $user | quote }}, key: password}
+- name: CONNECT_SECURITY_PROTOCOL
+  value: SASL_SSL
+- name: CONNECT_SASL_MECHANISM
+  value: SCRAM-SHA-512
+- name: CONNECT_SASL_JAAS_CONFIG
+  value: 'org.apache.kafka.common.security.scram.ScramLoginModule required username="$(WORKER_USER)" password="$(WORKER_PASSWORD)";'
+- name: CONNECT_SSL_TRUSTSTORE_TYPE
+  value: PEM
+- name: CONNECT_SSL_TRUSTSTORE_LOCATION
+  value: /etc/taffrail/tls/ca.crt
+{{- end }}
+{{- range $setting, $value := .Values.connect.settings }}
+- name: CONNECT_{{ $setting | replace "_" "__" | replace "-" "___" | replace "." "_" | upper }}
+  value: {{ $value | toString | quote }}
+{{- end }}
+{{- with .Values.connect.env }}
+{{ toYaml . }}
+{{- end }}
 {{- end }}
 {{- end }}

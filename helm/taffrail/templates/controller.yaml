@@ -23,7 +23,7 @@ spec:
   serviceName: {{ $name }}-controllers
   replicas: {{ .Values.controller.replicas }}
   podManagementPolicy: Parallel
-  updateStrategy: {type: RollingUpdate}
+  updateStrategy: {type: {{ default "RollingUpdate" .Values.updateStrategy }}}
   minReadySeconds: 5
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
   selector:
@@ -44,20 +44,7 @@ spec:
             - {name: http, containerPort: 8080}
             - {name: nodes, containerPort: 9093}
             - {name: quorum, containerPort: 9094}
-          env:
-            - name: TAFFRAIL_CONTROLLER_NODEID
-{{- include "taffrail.index" . | nindent 14 }}
-            - name: TAFFRAIL_CONTROLLER_PEERS
-              value: {{ if eq (int .Values.controller.replicas) 1 }}""{{ else }}{{ include "taffrail.peers" . }}{{ end }}
-{{- if .Values.security.enabled }}
-            - name: TAFFRAIL_CONTROLLER_FIRSTUSERSFILE
-              value: /etc/taffrail/security/first-users
-{{- end }}
-{{- include "taffrail.securityEnv" . | nindent 12 }}
-{{- if .Values.security.enabled }}
-{{- include "taffrail.httpTlsEnv" (list . "controller") | nindent 12 }}
-{{- end }}
-{{- include "taffrail.env" (list . .Values.controller) | nindent 12 }}
+          env: {{- include "taffrail.controllerEnv" . | include "taffrail.uniqueEnv" | nindent 12 }}
 {{- include "taffrail.probes" (ternary "HTTPS" "HTTP" .Values.security.enabled) | nindent 10 }}
           resources: {{- toYaml .Values.controller.resources | nindent 12 }}
           securityContext: {{- include "taffrail.containerSecurity" . | nindent 12 }}
@@ -76,3 +63,19 @@ spec:
 {{- end }}
 {{- include "taffrail.securityVolumes" . | nindent 8 }}
   volumeClaimTemplates: {{- include "taffrail.claim" (list . "controller" .Values.controller.storage) | nindent 4 }}
+
+{{- define "taffrail.controllerEnv" }}
+- name: TAFFRAIL_CONTROLLER_NODEID
+{{- include "taffrail.index" . | nindent 2 }}
+- name: TAFFRAIL_CONTROLLER_PEERS
+  value: {{ if eq (int .Values.controller.replicas) 1 }}""{{ else }}{{ include "taffrail.peers" . }}{{ end }}
+{{- if .Values.security.enabled }}
+- name: TAFFRAIL_CONTROLLER_FIRSTUSERSFILE
+  value: /etc/taffrail/security/first-users
+{{- end }}
+{{ include "taffrail.securityEnv" . }}
+{{- if .Values.security.enabled }}
+{{ include "taffrail.httpTlsEnv" (list . "controller") }}
+{{- end }}
+{{ include "taffrail.env" (list . .Values.controller) }}
+{{- end }}

@@ -37,6 +37,8 @@ spec:
   type: {{ $.Values.external.type }}
   # Local keeps the clients' addresses, but opens a node port only on the pod's own node, which a host name for all pods does not lead to.
   externalTrafficPolicy: {{ ternary "Cluster" "Local" (and $isNodePort $sharesHost) }}
+  # A broker can lead partitions before it is ready, while it still copies others.
+  publishNotReadyAddresses: true
   selector:
     statefulset.kubernetes.io/pod-name: {{ $name }}-{{ $kind }}-{{ $i }}
   ports:

@@ -46,7 +46,7 @@ spec:
 {{- if $isNamed }}
   serviceName: {{ $name }}-gateways
   podManagementPolicy: Parallel
-  updateStrategy: {type: RollingUpdate}
+  updateStrategy: {type: {{ default "RollingUpdate" .Values.updateStrategy }}}
 {{- else }}
   strategy:
     type: RollingUpdate
@@ -75,47 +75,7 @@ spec:
 {{- if .Values.external.enabled }}
             - {name: external, containerPort: 19092}
 {{- end }}
-          env:
-            - name: TAFFRAIL_GATEWAY_CONTROLLERS
-              value: {{ include "taffrail.controllers" . }}
-{{- if .Values.security.enabled }}
-            - name: POD_NAME
-              valueFrom:
-                fieldRef: {fieldPath: metadata.name}
-            - name: TAFFRAIL_GATEWAY_ADVERTISEDHOST
-              value: $(POD_NAME).{{ include "taffrail.podDomain" (list . "gateways") }}
-{{- else }}
-            - name: POD_IP
-              valueFrom:
-                fieldRef: {fieldPath: status.podIP}
-            - name: TAFFRAIL_GATEWAY_ADVERTISEDHOST
-              value: $(POD_IP)
-{{- end }}
-{{- if $isNamed }}
-            - name: TAFFRAIL_INDEX
-{{- include "taffrail.index" . | nindent 14 }}
-            - name: TAFFRAIL_GATEWAY_NODEID
-              value: "{1000+index}"
-{{- end }}
-{{- if .Values.external.enabled }}
-            - name: TAFFRAIL_GATEWAY_FURTHERLISTENERS
-              value: EXTERNAL://0.0.0.0:19092
-            - name: TAFFRAIL_GATEWAY_FURTHERADVERTISED
-              value: {{ printf "EXTERNAL://%s" .Values.external.advertised.gateway | quote }}
-{{- end }}
-{{- if .Values.connect.enabled }}
-            - name: TAFFRAIL_GATEWAY_CONNECTURL
-              value: http://{{ $name }}-connect:8083
-{{- end }}
-{{- if .Values.rack.enabled }}
-            - name: TAFFRAIL_RACK_FILE
-              value: /run/taffrail/rack
-{{- end }}
-{{- if .Values.tls.enabled }}
-{{- include "taffrail.httpTlsEnv" (list . "gateway") | nindent 12 }}
-{{- end }}
-{{- include "taffrail.securityEnv" . | nindent 12 }}
-{{- include "taffrail.env" (list . .Values.gateway) | nindent 12 }}
+          env: {{- include "taffrail.gatewayEnv" (list . $isNamed) | include "taffrail.uniqueEnv" | nindent 12 }}
 {{- include "taffrail.probes" $scheme | nindent 10 }}
           # Services and ingresses send requests to a stopping pod for a few more seconds.
           lifecycle:
@@ -142,5 +102,52 @@ spec:
 {{- include "taffrail.tlsVolume" . | nindent 8 }}
 {{- end }}
 {{- include "taffrail.securityVolumes" . | nindent 8 }}
+{{- end }}
+{{- end }}
+
+{{- define "taffrail.gatewayEnv" }}
+{{- $isNamed := index . 1 }}
+{{- with index . 0 }}
+{{- $name := include "taffrail.name" . }}
+- name: TAFFRAIL_GATEWAY_CONTROLLERS
+  value: {{ include "taffrail.controllers" . }}
+{{- if .Values.security.enabled }}
+- name: POD_NAME
+  valueFrom:
+    fieldRef: {fieldPath: metadata.name}
+- name: TAFFRAIL_GATEWAY_ADVERTISEDHOST
+  value: $(POD_NAME).{{ include "taffrail.podDomain" (list . "gateways") }}
+{{- else }}
+- name: POD_IP
+  valueFrom:
+    fieldRef: {fieldPath: status.podIP}
+- name: TAFFRAIL_GATEWAY_ADVERTISEDHOST
+  value: $(POD_IP)
+{{- end }}
+{{- if $isNamed }}
+- name: TAFFRAIL_INDEX
+{{- include "taffrail.index" . | nindent 2 }}
+- name: TAFFRAIL_GATEWAY_NODEID
+  value: "{1000+index}"
+{{- end }}
+{{- if .Values.external.enabled }}
+- name: TAFFRAIL_GATEWAY_FURTHERLISTENERS
+  value: EXTERNAL://0.0.0.0:19092
+- name: TAFFRAIL_GATEWAY_FURTHERADVERTISED
+  value: {{ printf "EXTERNAL://%s" .Values.external.advertised.gateway | quote }}
+{{- end }}
+{{- if .Values.connect.enabled }}
+- name: TAFFRAIL_GATEWAY_CONNECTURL
+  value: http://{{ $name }}-connect:8083
+{{- end }}
+{{- if .Values.rack.enabled }}
+- name: TAFFRAIL_RACK_FILE
+  value: /run/taffrail/rack
+{{- end }}
+{{- if .Values.tls.enabled }}
+{{ include "taffrail.httpTlsEnv" (list . "gateway") }}
+{{- end }}
+{{ include "taffrail.securityEnv" . }}
+{{ include "taffrail.env" (list . .Values.gateway) }}
 {{- end }}
 {{- end }}

@@ -29,6 +29,8 @@ spec:
       path: /actuator/prometheus
       interval: {{ $.Values.monitoring.serviceMonitor.interval }}
       scheme: {{ $scheme }}
+      # Some metrics have their own labels `role` and `service`.
+      honorLabels: true
 {{- if eq $scheme "https" }}
       # Prometheus connects to the addresses of pods, which are not in the certificate.
       tlsConfig: {insecureSkipVerify: true}
@@ -49,6 +51,9 @@ spec:
           action: keep
         - sourceLabels: [__meta_kubernetes_pod_label_app_kubernetes_io_component]
           targetLabel: role
+        # The rules and dashboards tell the releases of a namespace apart by this label.
+        - sourceLabels: [__meta_kubernetes_pod_label_app_kubernetes_io_instance]
+          targetLabel: release
 {{- end }}
 {{- end }}
 {{- if .prometheusRule.enabled }}

@@ -27,7 +27,7 @@ spec:
     - from: {{- toYaml (list (first $ours)) | nindent 8 }}
       ports: [{port: quorum}]
 {{- else if eq $kind "connect" }}
-    - from: {{- toYaml (concat $inside $.Values.networkPolicy.clients) | nindent 8 }}
+    - from: {{- toYaml (concat $inside (default list $.Values.networkPolicy.clients)) | nindent 8 }}
       ports: [{port: http}]
 {{- else }}
     - from: {{- toYaml $inside | nindent 8 }}
@@ -36,8 +36,11 @@ spec:
         - podSelector:
             matchLabels: {{- include "taffrail.selector" (list $ "test") | nindent 14 }}
       ports: [{port: kafka}]
-    - from: {{- toYaml $.Values.networkPolicy.clients | nindent 8 }}
+{{- /* An empty `from` would allow all sources. */}}
+{{- with $.Values.networkPolicy.clients }}
+    - from: {{- toYaml . | nindent 8 }}
       ports: [{port: kafka}{{ if eq $kind "gateway" }}, {port: http}{{ end }}]
+{{- end }}
 {{- if $.Values.external.enabled }}
     # Connections from outside have the address of the proxy or node that forwards them, so only the port is checked.
     - ports: [{port: external}]

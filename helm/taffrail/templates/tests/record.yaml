@@ -14,8 +14,10 @@ spec:
   automountServiceAccountToken: false
   securityContext:
     runAsNonRoot: true
+{{- if not .Values.platformAssignsUser }}
     runAsUser: 10001
     runAsGroup: 10001
+{{- end }}
     seccompProfile: {type: RuntimeDefault}
 {{- with .Values.image.pullSecrets }}
   imagePullSecrets:

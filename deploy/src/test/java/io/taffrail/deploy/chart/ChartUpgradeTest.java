@@ -108,6 +108,50 @@ class ChartUpgradeTest {
                 .containsExactly(3, 3);
     }
 
+    /** Creates or updates a pod, as the controller manager and the kubelet would. */
+    private static void report(String pod, String isReady) throws Exception {
+        Path file =
+                Files.writeString(
+                        directory.resolve("pod.yaml"),
+                        """
+                        apiVersion: v1
+                        kind: Pod
+                        metadata: {name: %s}
+                        spec:
+                          serviceAccountName: down
+                          securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+                          containers: [{name: node, image: none, securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}}]
+                        """
+                                .formatted(pod));
+        cluster.kubectl("apply", "-f", file.toString());
+        cluster.kubectl(
+                "patch",
+                "pod",
+                pod,
+                "--subresource=status",
+                "--type=merge",
+                "-p",
+                "{\"status\":{\"conditions\":[{\"type\":\"Ready\",\"status\":\"%s\"}]}}"
+                        .formatted(isReady));
+    }
+
+    @Test
+    void anUpgradeDoesNotStopASecondPod() throws Exception {
+        applied("down", "image.tag=first");
+        report("down-broker-0", "False");
+        report("down-broker-1", "True");
+        report("down-broker-2", "True");
+
+        rejected("down", "image.tag=second", "Pod down-broker-0 is not ready");
+        applied("down", "image.tag=second,updateStrategy=OnDelete");
+        report("down-broker-0", "True");
+        applied("down", "image.tag=second");
+
+        // A rollout that is stuck at the highest ordinal replaces that pod first.
+        report("down-broker-2", "False");
+        applied("down", "image.tag=third");
+    }
+
     @Test
     void theVolumesOfAnUninstalledReleaseKeepTheSizeOfItsQuorum() throws Exception {
         claim("data-again-controller-2");

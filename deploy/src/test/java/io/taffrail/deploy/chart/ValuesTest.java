@@ -67,6 +67,60 @@ class ValuesTest {
                 .hasMessageContaining(field);
     }
 
+    private Chart with(String values) throws IOException {
+        return Chart.with(Files.writeString(directory.resolve("values.yaml"), values));
+    }
+
+    @Test
+    void aSubchartWithAFractionalCpuAndAnAssignedUserIsAccepted() throws IOException {
+        Manifest broker =
+                with("{enabled: true, platformAssignsUser: true, broker: {resources: {requests: {cpu: 0.5}}}}")
+                        .get("StatefulSet", "t-broker");
+
+        assertThat(broker.container("resources", "requests", "cpu")).isEqualTo(0.5);
+        assertThat(String.valueOf(broker.pod("securityContext")))
+                .contains("runAsNonRoot=true")
+                .doesNotContain("10001");
+    }
+
+    @Test
+    void aHeapAboveTheMemoryLimitIsRejected() {
+        assertThatThrownBy(() -> with("broker: {heap: 6g}"))
+                .hasMessageContaining(
+                        "broker.heap=6g does not fit in broker.resources.limits.memory=4Gi");
+        assertThatCode(() -> with("broker: {heap: 3000M}")).doesNotThrowAnyException();
+    }
+
+    @Test
+    void aSettingReplacesTheChartsOwnVariable() throws IOException {
+        Chart chart =
+                with(
+                        """
+                        security: {enabled: true, secretName: nodes}
+                        tls: {enabled: true}
+                        settings: {sasl.enabled.mechanisms: OAUTHBEARER}
+                        """);
+
+        assertThat(chart.workloads())
+                .hasSize(3)
+                .allSatisfy(workload ->
+                        assertThat((List<?>) workload.container("env"))
+                                .map(String::valueOf)
+                                .filteredOn(each -> each.contains("SASL_ENABLED_MECHANISMS"))
+                                .singleElement()
+                                .asString()
+                                .contains("OAUTHBEARER"));
+    }
+
+    @Test
+    void anEmptyListOfClientsAllowsNone() throws IOException {
+        assertThat(with("networkPolicy: {enabled: true, clients: []}").ofKind("NetworkPolicy"))
+                .hasSize(3)
+                .flatMap(policy -> List.<Object>copyOf(policy.list("spec", "ingress")))
+                .allSatisfy(
+                        rule -> assertThat((List<?>) ((Map<?, ?>) rule).get("from")).isNotEmpty());
+    }
+
     @Test
     void theSchemaKnowsEveryValueAndNothingElse() throws IOException {
         Map<String, Object> values = read("values.yaml");
