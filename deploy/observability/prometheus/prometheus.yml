@@ -9,6 +9,8 @@ rule_files:
 scrape_configs:
   - job_name: taffrail
     metrics_path: /actuator/prometheus
+    # taffrail_nodes has its own label `role`.
+    honor_labels: true
     static_configs:
       - targets: [controller-1:8080, controller-2:8080, controller-3:8080]
         labels: {role: controller}

@@ -9,6 +9,8 @@ rule_files:
 scrape_configs:
   - job_name: taffrail
     metrics_path: /actuator/prometheus
+    # taffrail_nodes has its own label `role`.
+    honor_labels: true
     scheme: https
     tls_config: {ca_file: /secured/clients/ca.pem}
     basic_auth: {username: admin, password_file: /secured/clients/password}

@@ -33,7 +33,7 @@ groups:
           summary: "{{ $labels.instance }}: {{ $value | humanizePercentage }} of the disk of {{ $labels.directory }} is free"
           description: >-
             Producers are rejected shortly before the disk is full. Reduce retention.ms or retention.bytes, move partitions, or add disk space.
-            Largest topics:{{ range printf "sort_desc(topk(3, sum by (topic) (taffrail_log_size_bytes{instance='%s'})))" $labels.instance | query }} {{ .Labels.topic }}{{ end }}
+            Largest topics:{{ range printf "sort_desc(topk(3, sum by (topic) (taffrail_log_size_bytes{cluster='%s', instance='%s'})))" $labels.cluster $labels.instance | query }} {{ .Labels.topic }}{{ end }}
 
       - alert: TaffrailDiskFillsSoon
         expr: predict_linear(taffrail_disk_free_bytes[1h], 4 * 3600) < 0
@@ -44,7 +44,7 @@ groups:
           description: "Based on the growth in the last hour. Reduce retention.ms or retention.bytes, move partitions, or add disk space."
 
       - alert: TaffrailReplicaLag
-        expr: max by (instance, topic) (taffrail_replica_lag_seconds) > 30
+        expr: max by (cluster, namespace, release, instance, topic) (taffrail_replica_lag_seconds) > 30
         for: 2m
         labels: {severity: warning}
         annotations:
@@ -52,7 +52,7 @@ groups:
           description: "The follower is lagging behind its leader and is out of sync. It may be catching up after a restart."
 
       - alert: TaffrailSyncSlow
-        expr: histogram_quantile(0.99, sum by (instance, le) (rate(taffrail_sync_seconds_bucket[5m]))) > 0.5
+        expr: histogram_quantile(0.99, sum by (cluster, namespace, release, instance, le) (rate(taffrail_sync_seconds_bucket[5m]))) > 0.5
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -60,7 +60,7 @@ groups:
           description: "Every write with acks=all waits for a sync. The disk is overloaded or failing."
 
       - alert: TaffrailProduceSlow
-        expr: histogram_quantile(0.99, sum by (instance, le) (rate(taffrail_request_seconds_bucket{api="Produce"}[5m]))) > 1
+        expr: histogram_quantile(0.99, sum by (cluster, namespace, release, instance, le) (rate(taffrail_request_seconds_bucket{api="Produce"}[5m]))) > 1
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -108,7 +108,7 @@ groups:
           description: "It blocks read_committed consumers and compaction. Coordinators abort transactions after transaction.timeout.ms. `taffrail transaction list --older-than 1h` lists those known to a coordinator; kafka-transactions find-hanging finds hanging ones. `taffrail transaction abort` aborts either kind."
 
       - alert: TaffrailQueueBehind
-        expr: max by (cluster, namespace, group, topic) (taffrail_queue_oldest_seconds) > 900 and on (cluster, namespace, group, topic) sum by (cluster, namespace, group, topic) (taffrail_queue_records{state="ready"}) > 0
+        expr: max by (cluster, namespace, release, group, topic) (taffrail_queue_oldest_seconds) > 900 and on (cluster, namespace, release, group, topic) sum by (cluster, namespace, release, group, topic) (taffrail_queue_records{state="ready"}) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -116,7 +116,7 @@ groups:
           description: "Its workers are stopped or too slow, or the queue is paused. `taffrail queue describe` shows its state."
 
       - alert: TaffrailQueueDeadLettersBlocked
-        expr: sum by (cluster, namespace, group, topic) (taffrail_queue_records{state="dead_lettering"}) > 0
+        expr: sum by (cluster, namespace, release, group, topic) (taffrail_queue_records{state="dead_lettering"}) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -131,7 +131,7 @@ groups:
           description: "The Queues page shows which queue is affected. Add workers, or increase the topic's retention."
 
       - alert: TaffrailHeapAlmostFull
-        expr: max by (instance) (jvm_memory_usage_after_gc{area="heap"}) > 0.9
+        expr: max by (cluster, namespace, release, instance) (jvm_memory_usage_after_gc{area="heap"} and on (job, instance) taffrail_build_info) > 0.9
         for: 10m
         labels: {severity: warning}
         annotations:

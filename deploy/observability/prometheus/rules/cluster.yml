@@ -1,5 +1,5 @@
 # Alerts about the cluster as a whole. "critical" means that clients cannot read or write, or that records are at risk; "warning" means that this may follow.
-# Every node exports its own view, so a cluster-wide value is the maximum across nodes.
+# Every node exports its own view, so a cluster-wide value is the maximum across nodes. The labels cluster, namespace and release tell clusters apart.
 groups:
   - name: taffrail-cluster
     rules:
@@ -11,8 +11,28 @@ groups:
           summary: "{{ $labels.instance }} is not responding"
           description: "The node has not responded to a scrape for a minute. Other brokers lead its partitions if their replicas were in sync. Check its log, and restart it."
 
+      # A pod without an address is not a target, so TaffrailNodeDown misses it.
+      - alert: TaffrailNodeMissing
+        expr: |
+          (max by (cluster, namespace, release, role) (taffrail_nodes{role="broker", state="fenced"}) > 0)
+            or (max by (cluster, namespace, release, role) (taffrail_nodes{role="gateway", state="fenced"}) > 0)
+              and (max by (cluster, namespace, release, role) (taffrail_nodes{state="up"}) < 1)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} nodes with the role {{ $labels.role }} are not in contact with the controller"
+          description: "A broker is down, or all gateways are. Start them, or decommission a broker that will not return."
+
+      - alert: TaffrailControllerMissing
+        expr: max by (cluster, namespace, release, node) (taffrail_controller_silence_seconds) > 30
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Controller {{ $labels.node }} has not responded to the active controller for {{ $value | humanizeDuration }}"
+          description: "Another failure may cost the quorum. Start it, or check its log and the network between the controllers."
+
       - alert: TaffrailNoController
-        expr: sum by (cluster, namespace) (taffrail_controller_is_leader) < 1
+        expr: (sum by (cluster, namespace, release) (taffrail_controller_is_leader) or 0 * count by (cluster, namespace, release) (taffrail_build_info)) < 1
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -20,7 +40,7 @@ groups:
           description: "Topics cannot be changed and no partition leader can be elected, but existing leaders continue to serve. A majority of the controllers must be running and able to reach each other."
 
       - alert: TaffrailTwoControllers
-        expr: sum by (cluster, namespace) (taffrail_controller_is_leader) > 1
+        expr: sum by (cluster, namespace, release) (taffrail_controller_is_leader) > 1
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -28,7 +48,7 @@ groups:
           description: "This is normal briefly after an election. If it persists, nodes of two clusters are being scraped as one: give each cluster its own label."
 
       - alert: TaffrailOfflinePartitions
-        expr: max by (cluster, namespace) (taffrail_offline_partitions) > 0
+        expr: max by (cluster, namespace, release) (taffrail_offline_partitions) > 0
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -36,7 +56,7 @@ groups:
           description: "Clients cannot read or write them. Start the brokers that host their replicas; GET /controller/v1/partitions?offline=true lists them."
 
       - alert: TaffrailUnderMinIsr
-        expr: max by (cluster, namespace) (taffrail_under_min_isr_partitions) > 0
+        expr: max by (cluster, namespace, release) (taffrail_under_min_isr_partitions) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -44,7 +64,7 @@ groups:
           description: "Fewer replicas are in sync than min.insync.replicas requires. Start the missing brokers, or reduce the load on slow ones."
 
       - alert: TaffrailUnderReplicated
-        expr: max by (cluster, namespace) (taffrail_under_replicated_partitions) > 0
+        expr: max by (cluster, namespace, release) (taffrail_under_replicated_partitions) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -52,21 +72,21 @@ groups:
           description: "One more failure may stop writes. A broker is down, slow, or new and still catching up."
 
       - alert: TaffrailUncleanElection
-        expr: sum by (cluster, namespace) (increase(taffrail_partition_leader_elections_total{unclean="true"}[10m])) > 0
+        expr: sum by (cluster, namespace, release) (increase(taffrail_partition_leader_elections_total{unclean="true"}[10m])) > 0
         labels: {severity: critical}
         annotations:
           summary: "An unclean leader election may have lost acknowledged records"
           description: "A topic has unclean.leader.election.enable set, and no complete replica was available. The controller's events show the partition and its replicas."
 
       - alert: TaffrailElectionsOften
-        expr: sum by (cluster, namespace) (increase(taffrail_controller_elections_total[15m])) > 3
+        expr: sum by (cluster, namespace, release) (increase(taffrail_controller_elections_total[15m])) > 3
         labels: {severity: warning}
         annotations:
           summary: "{{ $value | humanize }} controller elections in 15 minutes"
           description: "Each election blocks metadata changes for about a second. Check for long pauses, a slow metadata log disk, or network problems."
 
       - alert: TaffrailIsrFlaps
-        expr: sum by (cluster, namespace) (rate(taffrail_isr_changes_total{kind="shrink"}[10m])) > 0.1
+        expr: sum by (cluster, namespace, release) (rate(taffrail_isr_changes_total{kind="shrink"}[10m])) > 0.1
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -74,7 +94,7 @@ groups:
           description: "More than six ISR shrinks per minute. A broker or its disk is overloaded, or replica.lag.time.max.ms is too short for it."
 
       - alert: TaffrailControllerBehind
-        expr: max by (cluster, namespace, node) (taffrail_metadata_lag_records) > 10000
+        expr: max by (cluster, namespace, release, node) (taffrail_metadata_lag_records) > 10000
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -82,7 +102,7 @@ groups:
           description: "It cannot contribute to a majority in time. It is down, partitioned from the others, or has a slow disk."
 
       - alert: TaffrailNodeBehind
-        expr: max by (cluster, namespace) (taffrail_metadata_applied_index) - on (cluster, namespace) group_right () max by (cluster, namespace, instance, service) (taffrail_metadata_applied_index) > 1000
+        expr: max by (cluster, namespace, release) (taffrail_metadata_applied_index) - on (cluster, namespace, release) group_right () max by (cluster, namespace, release, instance, service) (taffrail_metadata_applied_index) > 1000
         for: 2m
         labels: {severity: warning}
         annotations:

@@ -3,7 +3,7 @@ groups:
   - name: taffrail-gateways
     rules:
       - alert: TaffrailGroupBehind
-        expr: max by (cluster, namespace, group, topic) (taffrail_group_lag_seconds) > 300
+        expr: max by (cluster, namespace, release, group, topic) (taffrail_group_lag_seconds) > 300
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -11,7 +11,7 @@ groups:
           description: "This is the age of the oldest record that the group has not consumed. Its members are too slow, stopped, or stuck on a record."
 
       - alert: TaffrailGroupWithoutMembers
-        expr: (sum by (cluster, namespace, group) (taffrail_group_lag_records) > 0) and on (cluster, namespace, group) (sum by (cluster, namespace, group) (taffrail_group_members) < 1)
+        expr: (sum by (cluster, namespace, release, group) (taffrail_group_lag_records) > 0) and on (cluster, namespace, release, group) (sum by (cluster, namespace, release, group) (taffrail_group_members) < 1)
         for: 15m
         labels: {severity: warning}
         annotations:
@@ -19,7 +19,7 @@ groups:
           description: "Start its consumers, or delete the group if it is no longer needed."
 
       - alert: TaffrailRebalancesOften
-        expr: sum by (cluster, namespace, group) (increase(taffrail_group_rebalances_total[10m])) > 10
+        expr: sum by (cluster, namespace, release, group) (increase(taffrail_group_rebalances_total[10m])) > 10
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -27,14 +27,14 @@ groups:
           description: "Members are joining and leaving frequently, or take longer than max.poll.interval.ms to process a batch."
 
       - alert: TaffrailUnavailable
-        expr: max by (cluster, namespace) (increase(taffrail_unavailability_seconds_total[5m])) > 10
+        expr: max by (cluster, namespace, release) (increase(taffrail_unavailability_seconds_total[5m])) > 10
         labels: {severity: critical}
         annotations:
           summary: "No canary record was delivered for {{ $value | humanizeDuration }} of the last five minutes"
           description: "A gateway with taffrail.gateway.canary writes one record per second and reads it back. Clients are affected in the same way: check for partitions without a leader or below min.insync.replicas, and check the network between gateways and brokers."
 
       - alert: TaffrailConnectionsRefused
-        expr: sum by (instance) (increase(taffrail_websocket_refused_total[5m]) + increase(taffrail_http_streams_refused_total[5m])) > 0
+        expr: sum by (cluster, namespace, release, instance) (increase(taffrail_websocket_refused_total[5m]) + increase(taffrail_http_streams_refused_total[5m])) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has rejected {{ $value | humanize }} WebSockets and event streams in five minutes"
@@ -42,19 +42,19 @@ groups:
 
       - alert: TaffrailAlmostFull
         expr: |
-          (taffrail_connections / taffrail_connections_max
-            or taffrail_gateway_consumers / taffrail_gateway_consumers_max
-            or taffrail_websocket_sessions / taffrail_websocket_sessions_max
-            or taffrail_http_streams / taffrail_http_streams_max
-            or taffrail_partitions / taffrail_partitions_max) > 0.9
+          (label_replace(taffrail_connections / taffrail_connections_max, "limit", "connections", "", "")
+            or label_replace(taffrail_gateway_consumers / taffrail_gateway_consumers_max, "limit", "REST consumers", "", "")
+            or label_replace(taffrail_websocket_sessions / taffrail_websocket_sessions_max, "limit", "WebSockets", "", "")
+            or label_replace(taffrail_http_streams / taffrail_http_streams_max, "limit", "event streams", "", "")
+            or label_replace(taffrail_partitions / taffrail_partitions_max, "limit", "partitions", "", "")) > 0.9
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} is at {{ $value | humanizePercentage }} of one of its limits"
-          description: "The limits apply to connections, REST consumers, WebSockets, event streams and partitions; the node rejects anything above them. Compare each of these metrics with its _max. Add nodes, or increase this node's heap (TAFFRAIL_HEAP)."
+          summary: "{{ $labels.instance }} is at {{ $value | humanizePercentage }} of its limit of {{ $labels.limit }}"
+          description: "The node rejects anything above the limit. Add nodes, or increase this node's heap (TAFFRAIL_HEAP)."
 
       - alert: TaffrailSocketsSkip
-        expr: sum by (instance) (rate(taffrail_websocket_dropped_total[5m])) > 100
+        expr: sum by (cluster, namespace, release, instance) (rate(taffrail_websocket_dropped_total[5m])) > 100
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -62,7 +62,7 @@ groups:
           description: "Their clients are reading too slowly and requested on_slow=skip. Filter on the server, or consume with a group."
 
       - alert: TaffrailHttpRefuses
-        expr: sum by (instance) (increase(taffrail_http_memory_refused_total[5m])) > 0
+        expr: sum by (cluster, namespace, release, instance) (increase(taffrail_http_memory_refused_total[5m])) > 0
         for: 5m
         labels: {severity: warning}
         annotations:

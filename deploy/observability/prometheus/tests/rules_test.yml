@@ -48,6 +48,38 @@ tests:
         alertname: TaffrailTwoControllers
         exp_alerts: []
 
+  - name: nodes that are not targets are reported, but a replaced gateway is not
+    interval: 10s
+    input_series:
+      - series: 'taffrail_build_info{release="no-controllers", instance="broker-1:8080"}'
+        values: "1x40"
+      - series: 'taffrail_nodes{release="a", role="broker", state="fenced"}'
+        values: "1x40"
+      - series: 'taffrail_nodes{release="a", role="gateway", state="fenced"}'
+        values: "4x40"
+      - series: 'taffrail_nodes{release="a", role="gateway", state="up"}'
+        values: "2x40"
+      - series: 'taffrail_nodes{release="b", role="gateway", state="fenced"}'
+        values: "2x40"
+      - series: 'taffrail_nodes{release="b", role="gateway", state="up"}'
+        values: "0x40"
+      - series: 'taffrail_controller_silence_seconds{release="a", node="2"}'
+        values: "0.2x40"
+      - series: 'taffrail_controller_silence_seconds{release="a", node="3"}'
+        values: "0+10x40"
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 5m
+        exp_samples:
+          - labels: 'ALERTS{alertname="TaffrailNoController", alertstate="firing", severity="critical", release="no-controllers"}'
+            value: 1
+          - labels: 'ALERTS{alertname="TaffrailNodeMissing", alertstate="firing", severity="critical", release="a", role="broker"}'
+            value: 1
+          - labels: 'ALERTS{alertname="TaffrailNodeMissing", alertstate="firing", severity="critical", release="b", role="gateway"}'
+            value: 1
+          - labels: 'ALERTS{alertname="TaffrailControllerMissing", alertstate="firing", severity="critical", release="a", node="3"}'
+            value: 1
+
   - name: two clusters with labels of their own are not taken for one
     interval: 10s
     input_series:
@@ -280,6 +312,12 @@ tests:
         values: "0+2x180"
       - series: 'jvm_memory_usage_after_gc{area="heap", pool="long-lived", instance="broker-1:8080"}'
         values: "0.95x180"
+      - series: 'taffrail_build_info{instance="broker-1:8080"}'
+        values: "1x180"
+      - series: 'taffrail_controller_is_leader{instance="controller-1:8080"}'
+        values: "1x180"
+      - series: 'jvm_memory_usage_after_gc{area="heap", pool="long-lived", instance="shop:8080"}'
+        values: "0.95x180"
       - series: 'taffrail_websocket_dropped_total{instance="gateway-1:8080"}'
         values: "0+2000x180"
       - series: 'taffrail_http_memory_refused_total{instance="gateway-1:8080"}'
@@ -289,7 +327,11 @@ tests:
       - series: 'taffrail_connections_max{instance="gateway-2:8080", service="gateway"}'
         values: "100x180"
       - series: 'taffrail_gateway_consumers{instance="gateway-1:8080"}'
-        values: "95x180"
+        values: "5x180"
+      - series: 'taffrail_http_streams{instance="gateway-1:8080"}'
+        values: "19x180"
+      - series: 'taffrail_http_streams_max{instance="gateway-1:8080"}'
+        values: "20x180"
       - series: 'taffrail_gateway_consumers_max{instance="gateway-1:8080"}'
         values: "100x180"
       - series: 'taffrail_websocket_refused_total{instance="gateway-2:8080"}'
@@ -306,7 +348,7 @@ tests:
             value: 1
           - labels: 'ALERTS{alertname="TaffrailConnectionsRefused", alertstate="firing", severity="warning", instance="gateway-2:8080"}'
             value: 1
-          - labels: 'ALERTS{alertname="TaffrailAlmostFull", alertstate="firing", severity="warning", instance="gateway-1:8080"}'
+          - labels: 'ALERTS{alertname="TaffrailAlmostFull", alertstate="firing", severity="warning", instance="gateway-1:8080", limit="event streams"}'
             value: 1
           - labels: 'ALERTS{alertname="TaffrailSocketsSkip", alertstate="firing", severity="warning", instance="gateway-1:8080"}'
             value: 1

@@ -41,6 +41,7 @@ record BrokerReading(List<Replica> partitions, int topics, long takenMs) {
             String topic,
             String partition,
             boolean isLeader,
+            boolean isInIsr,
             int replicas,
             int inSync,
             int needed,
@@ -111,12 +112,26 @@ record BrokerReading(List<Replica> partitions, int topics, long takenMs) {
         if (now == null) {
             // Deleted meanwhile, or not said by this image yet.
             return new Replica(
-                    id.topic(), number, false, 0, 0, 0, false, isOffline, 0, view, null, null, 0);
+                    id.topic(),
+                    number,
+                    false,
+                    false,
+                    0,
+                    0,
+                    0,
+                    false,
+                    isOffline,
+                    0,
+                    view,
+                    null,
+                    null,
+                    0);
         }
         return new Replica(
                 id.topic(),
                 number,
                 now.leader() == localId,
+                now.isr().contains(localId),
                 now.targetReplicas().size(),
                 now.isr().size(),
                 now.neededInSync(bounds.minInSyncReplicas()),

@@ -131,7 +131,7 @@ final class BrokerSeries {
             if (lag == null) {
                 continue;
             }
-            double lagSeconds = lag.seconds(reading.takenMs());
+            double lagSeconds = lag.seconds(reading.takenMs(), replica.isInIsr());
             switch (detail) {
                 case PARTITIONS -> {
                     String[] labels = {"topic", replica.topic(), "partition", replica.partition()};

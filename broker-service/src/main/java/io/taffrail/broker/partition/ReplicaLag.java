@@ -18,8 +18,11 @@ public record ReplicaLag(long records, long sinceMs) {
         return new ReplicaLag(Math.max(0, records), sinceMs);
     }
 
-    /** Seconds since it last had everything; 0 when it has. */
-    public double seconds(long nowMs) {
-        return records == 0 ? 0 : Math.max(0, nowMs - sinceMs) / 1000.0;
+    /**
+     * Seconds since it last had everything; 0 when it has. A follower that cannot reach its leader
+     * learns only from the ISR that it is behind.
+     */
+    public double seconds(long nowMs, boolean isInIsr) {
+        return records == 0 && isInIsr ? 0 : Math.max(0, nowMs - sinceMs) / 1000.0;
     }
 }

@@ -68,8 +68,9 @@ class TrafficTest {
     void theTimeBehindRunsFromWhenTheFollowerLastHadEverything() {
         var inStep = ReplicaLag.after(null, 0, 1_000);
         var behind = ReplicaLag.after(ReplicaLag.after(inStep, 5, 2_000), 3, 4_000);
-        assertThat(behind.seconds(6_500)).isEqualTo(4.5);
-        assertThat(ReplicaLag.after(behind, 0, 7_000).seconds(9_000)).isZero();
+        assertThat(behind.seconds(6_500, true)).isEqualTo(4.5);
+        assertThat(ReplicaLag.after(behind, 0, 7_000).seconds(9_000, true)).isZero();
+        assertThat(inStep.seconds(41_000, false)).as("cut off from its leader").isEqualTo(40);
     }
 
     @Test

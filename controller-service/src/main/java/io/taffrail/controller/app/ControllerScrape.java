@@ -97,7 +97,14 @@ final class ControllerScrape implements MultiCollector {
                 to.gauge(
                         "taffrail_metadata_lag_records",
                         "Metadata log entries that a controller is missing, as seen by the leader");
+        Gauge silences =
+                to.gauge(
+                        "taffrail_controller_silence_seconds",
+                        "Time since a controller last responded to the leader");
         for (QuorumStatus.Voter voter : status.voters()) {
+            if (voter.silentMs() != QuorumStatus.UNKNOWN) {
+                silences.is(voter.silentMs() / 1000.0, "node", Integer.toString(voter.id()));
+            }
             if (voter.lastIndex() != QuorumStatus.UNKNOWN) {
                 long lag = Math.max(0, status.appliedIndex() - voter.lastIndex());
                 lags.is(lag, "node", Integer.toString(voter.id()));

@@ -38,9 +38,10 @@ final class PrometheusProcess implements AutoCloseable {
                 scrape_configs:
                   - job_name: taffrail
                     metrics_path: /actuator/prometheus
+                    honor_labels: %b
                     static_configs: [%s]
                 """
-                        .formatted(Observability.RULES, configs(clusters)));
+                        .formatted(Observability.RULES, honorsLabels(), configs(clusters)));
         process =
                 new ProcessBuilder(
                                 "prometheus",
@@ -53,10 +54,16 @@ final class PrometheusProcess implements AutoCloseable {
                         .start();
     }
 
+    private static boolean honorsLabels() throws IOException {
+        return Files.readString(Observability.RULES.resolveSibling("prometheus.yml"))
+                .contains("honor_labels: true");
+    }
+
+    /** With the target labels of Compose and the chart that some metrics also have. */
     private static String configs(Map<String, List<String>> clusters) {
         return clusters.entrySet().stream()
                 .map(cluster ->
-                        "{labels: {cluster: %s}, targets: ['%s']}"
+                        "{labels: {cluster: %s, role: target, service: target}, targets: ['%s']}"
                                 .formatted(
                                         cluster.getKey(), String.join("', '", cluster.getValue())))
                 .collect(Collectors.joining(", "));
