@@ -106,7 +106,7 @@ public record NodeCertificate(String authority, String authorityKey, String node
                                             new ByteArrayInputStream(
                                                     certificates.getBytes(
                                                             StandardCharsets.US_ASCII)));
-            String issuer = first.getIssuerX500Principal().getName();
+            String issuer = String.valueOf(first.getIssuerX500Principal());
             if (!issuer.startsWith(AUTHORITY_NAME)) {
                 throw new IOException(
                         "The node's certificate is from %s. Renew it with that CA."
