@@ -34,6 +34,7 @@ public final class NodeWatch implements MetadataLog.Listener {
 
     // Owned by the loop.
     private final Heartbeats heartbeats;
+    private final AbsentGateways absentGateways = new AbsentGateways();
     private final Set<ControllerCommand> pendingFences = new HashSet<>();
     private int term;
     private long checkedMs;
@@ -113,6 +114,7 @@ public final class NodeWatch implements MetadataLog.Listener {
             pendingFences.clear();
             if (isLeader) {
                 heartbeats.begin(log.image(), nowMs());
+                absentGateways.begin();
                 checkLater(term);
             }
         });
@@ -124,6 +126,7 @@ public final class NodeWatch implements MetadataLog.Listener {
                 () -> {
                     if (ofTerm == term) {
                         heartbeats.overdue(log.image(), checkForPause()).forEach(this::fence);
+                        absentGateways.expired(log.image(), nowMs()).forEach(this::fence);
                         checkLater(ofTerm);
                     }
                 });
