@@ -146,7 +146,7 @@ public final class BrokerNode implements AutoCloseable {
     /** Starts; {@link #ready} tells when the broker serves, or why it cannot. */
     public void start() {
         SettingsWarnings.of(config.properties()).forEach(LOG::warn);
-        link.discover()
+        link.discover(security)
                 .thenRun(this::open)
                 .thenCompose(opened -> link.ready())
                 .whenComplete((done, failure) -> {

@@ -70,7 +70,6 @@ public class ControllerConfiguration {
             ControllerProperties properties,
             MeterRegistry registry,
             NodeSecurity controllerSecurity,
-            NodeTrust trust,
             JoinedControllers joined,
             ObjectProvider<MetadataLog> self)
             throws IOException {
@@ -93,8 +92,8 @@ public class ControllerConfiguration {
         log.listen(
                 RequiredSecurity.check(
                         quorum.directory(),
-                        controllerSecurity.protections(),
-                        trust.isTransition()));
+                        controllerSecurity.controllerProtections(),
+                        controllerSecurity.isTransition()));
         log.useReserve(
                 DiskReserve.ofController(
                         Disk.real(), Files.createDirectories(properties.dataDir())));

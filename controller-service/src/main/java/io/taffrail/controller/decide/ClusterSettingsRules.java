@@ -51,9 +51,11 @@ final class ClusterSettingsRules {
         }
         var rules = new ClusterSettingsRules(before, index);
         rules.add(decision.events());
-        if (command instanceof RegisterNode register
-                && NodeRole.of(register.nodeId()) == NodeRole.BROKER) {
-            rules.declare(before, register);
+        if (command instanceof RegisterNode register) {
+            if (NodeRole.of(register.nodeId()) == NodeRole.BROKER) {
+                rules.inherit(before, register);
+            }
+            rules.replace(ClusterSettings.declaredBy(register.nodeId()), register.settings());
         } else if (command instanceof UnregisterNode(int nodeId)) {
             rules.forget(nodeId);
         } else if (!ClusterSettings.areSupported(rules.image)) {
@@ -65,7 +67,7 @@ final class ClusterSettingsRules {
         return new Decision<>(rules.events, decision.reply());
     }
 
-    private void declare(MetadataImage before, RegisterNode command) {
+    private void inherit(MetadataImage before, RegisterNode command) {
         int id = command.nodeId();
         var inherited =
                 new TreeMap<>(
@@ -75,7 +77,6 @@ final class ClusterSettingsRules {
                                         : ClusterSettings.inheritedBy(id)));
         inherited.keySet().removeAll(command.settings().keySet());
         replace(ClusterSettings.inheritedBy(id), inherited);
-        replace(ClusterSettings.declaredBy(id), command.settings());
     }
 
     /** A broker without logs has never applied a default, so it loses nothing by inheriting. */

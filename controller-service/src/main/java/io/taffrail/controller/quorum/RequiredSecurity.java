@@ -1,5 +1,6 @@
 package io.taffrail.controller.quorum;
 
+import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
@@ -47,11 +48,7 @@ public final class RequiredSecurity implements MetadataLog.Listener {
         List<String> recorded = Files.exists(file) ? Files.readAllLines(file) : List.of();
         List<String> missing = recorded.stream().filter(each -> !enabled.contains(each)).toList();
         if (!missing.isEmpty()) {
-            throw new IllegalStateException(
-                    ("this cluster is secured, but the settings do not enable %s: restore the security"
-                                    + " settings, such as security.properties or docker-compose.secured.yml. To turn"
-                                    + " security off, start once with taffrail.security.transition=true")
-                            .formatted(String.join(", ", missing)));
+            throw new IllegalStateException(Protections.describeMissing(missing));
         }
         return new RequiredSecurity(file, enabled, recorded.containsAll(enabled));
     }

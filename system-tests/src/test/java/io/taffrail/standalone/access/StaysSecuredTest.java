@@ -31,8 +31,17 @@ class StaysSecuredTest {
             Files.delete(node.data().resolve("security.properties"));
 
             assertThatThrownBy(node::start)
-                    .hasMessageContaining("do not enable broker authentication")
+                    .hasMessageContaining("do not enable authentication, authorization")
                     .hasMessageContaining("taffrail.security.transition=true");
+
+            // The broker also checks its settings, against the registered nodes.
+            try (var files = Files.walk(node.data())) {
+                Files.delete(
+                        files.filter(each -> each.endsWith("metadata/security"))
+                                .findAny()
+                                .orElseThrow());
+            }
+            assertThatThrownBy(node::start).hasMessageContaining("do not enable authentication");
 
             node.start("taffrail.security.transition=true");
             node.kill();

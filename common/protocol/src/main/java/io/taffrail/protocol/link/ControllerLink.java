@@ -1,16 +1,19 @@
 package io.taffrail.protocol.link;
 
 import io.taffrail.kernel.config.ClusterSettings;
+import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.kernel.runtime.OwnProcess;
 import io.taffrail.protocol.client.NodeClient;
+import io.taffrail.protocol.security.NodeSecurity;
 import io.taffrail.protocol.wire.DeclaredSettings;
 import io.taffrail.protocol.wire.FollowMetadataRequest;
 import io.taffrail.protocol.wire.FollowMetadataResponse;
 import io.taffrail.protocol.wire.Requester;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -59,7 +62,7 @@ public final class ControllerLink implements AutoCloseable {
     private List<UUID> logDirectories = List.of();
     private BooleanSupplier wantsFence = () -> false;
     private Runnable onToldToServe = () -> {};
-    private Map<String, String> settings = Map.of();
+    private final Map<String, String> settings = new TreeMap<>();
     private boolean hasDeclared;
     private int attempt;
     private final RetryNotices notices = new RetryNotices();
@@ -96,6 +99,30 @@ public final class ControllerLink implements AutoCloseable {
     }
 
     /**
+     * As {@link #discover()}, but ends a node that would weaken the cluster's security. The node's
+     * protections become part of its registration.
+     */
+    public CompletableFuture<Void> discover(NodeSecurity security) {
+        return discover().thenRunAsync(() -> declareProtections(security), loop::execute);
+    }
+
+    private void declareProtections(NodeSecurity security) {
+        if (security.isTransition()) {
+            return;
+        }
+        List<String> enabled = security.protections();
+        List<String> missing = Protections.missing(image(), enabled);
+        if (!missing.isEmpty()) {
+            String why = Protections.describeMissing(missing);
+            end(why);
+            throw new IllegalStateException(why);
+        }
+        if (!enabled.isEmpty()) {
+            settings.put(Protections.SETTING, String.join(",", enabled));
+        }
+    }
+
+    /**
      * Becomes part of the cluster, and stays so until the link is closed.
      *
      * @param ofDirectories ids of the node's log directories; empty for a gateway
@@ -109,7 +136,7 @@ public final class ControllerLink implements AutoCloseable {
 
     /** Makes a broker's static settings part of its registration. Call before {@link #register}. */
     public void declare(Map<String, String> properties) {
-        loop.execute(() -> settings = ClusterSettings.declaredIn(properties));
+        loop.execute(() -> settings.putAll(ClusterSettings.declaredIn(properties)));
     }
 
     private boolean mustDeclare() {

@@ -8,6 +8,7 @@ import io.taffrail.kernel.config.AccessConfigs;
 import io.taffrail.kernel.config.ListenerConfigs;
 import io.taffrail.kernel.config.ListenerProtocol;
 import io.taffrail.kernel.config.ListenerSettings;
+import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.security.ListenerSecurity.Mechanism;
@@ -113,19 +114,30 @@ public final class NodeSecurity implements AutoCloseable {
                 : listener(name, null, false);
     }
 
-    /** The protections that the settings enable. Controllers store these names. */
+    /** The {@link Protections} that the settings enable. */
     public List<String> protections() {
         List<String> enabled = new ArrayList<>();
         if (settings.knowsClients(settings.own())) {
-            enabled.add("broker authentication");
+            enabled.add(Protections.AUTHENTICATION);
         }
+        if (hasAuthorizer) {
+            enabled.add(Protections.AUTHORIZATION);
+        }
+        return enabled;
+    }
+
+    /** As {@link #protections}, with that of a controller's own listener. */
+    public List<String> controllerProtections() {
+        List<String> enabled = protections();
         if (settings.knowsClients(settings.ofControllers())) {
             enabled.add("controller authentication");
         }
-        if (hasAuthorizer) {
-            enabled.add("authorization");
-        }
         return enabled;
+    }
+
+    /** Whether the operator is turning security on or off. */
+    public boolean isTransition() {
+        return trust.isTransition();
     }
 
     /** How work runs on this node that was configured without credentials. */

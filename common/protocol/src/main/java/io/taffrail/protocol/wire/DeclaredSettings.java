@@ -3,12 +3,14 @@ package io.taffrail.protocol.wire;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.taffrail.kernel.config.ClusterSettings;
+import io.taffrail.kernel.config.Protections;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
-/** A tagged field of BrokerRegistration with the broker's part of the {@link ClusterSettings}. */
+/** A tagged field of BrokerRegistration with {@link ClusterSettings} and {@link Protections}. */
 public final class DeclaredSettings {
 
     private static final int TAG = 10_000;
@@ -24,7 +26,7 @@ public final class DeclaredSettings {
     }
 
     public static Map<String, String> read(BrokerRegistrationRequestData request) {
-        return ClusterSettings.declaredIn(
+        Map<String, String> given =
                 request.unknownTaggedFields().stream()
                         .filter(field -> field.tag() == TAG)
                         .flatMap(field -> new String(field.data(), UTF_8).lines())
@@ -32,6 +34,9 @@ public final class DeclaredSettings {
                         .filter(parts -> parts.length == 2)
                         .collect(
                                 Collectors.toMap(
-                                        parts -> parts[0], parts -> parts[1], (_, last) -> last)));
+                                        parts -> parts[0], parts -> parts[1], (_, last) -> last));
+        var declared = new TreeMap<>(ClusterSettings.declaredIn(given));
+        declared.compute(Protections.SETTING, (name, _) -> given.get(name));
+        return declared;
     }
 }

@@ -81,12 +81,12 @@ public final class GatewayListener implements AutoCloseable {
      */
     public CompletableFuture<Void> open(ControllerLink link) {
         if (shared != null) {
-            return shared.opened().thenAccept(at -> endpoints = at);
+            return shared.opened()
+                    .thenAccept(at -> endpoints = at)
+                    .thenCompose(_ -> link.discover(security));
         }
-        if (!config.isWanted()) {
-            return CompletableFuture.completedFuture(null);
-        }
-        return link.discover().thenAccept(clusterId -> listen(link));
+        CompletableFuture<Void> discovered = link.discover(security);
+        return config.isWanted() ? discovered.thenRun(() -> listen(link)) : discovered;
     }
 
     private void listen(ControllerLink link) {
