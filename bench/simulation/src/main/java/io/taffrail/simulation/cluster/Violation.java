@@ -1,5 +1,6 @@
 package io.taffrail.simulation.cluster;
 
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** A checker's report that a guarantee does not hold. No other failure detects a planted bug. */
@@ -15,5 +16,11 @@ public final class Violation extends AssertionError {
         if (!holds) {
             throw new Violation(message);
         }
+    }
+
+    /** The violation that failed a future, or else an error that does not count as one. */
+    public static AssertionError unwrap(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return cause instanceof Violation violation ? violation : new AssertionError(failure);
     }
 }

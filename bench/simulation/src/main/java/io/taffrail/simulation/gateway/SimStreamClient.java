@@ -187,7 +187,7 @@ final class SimStreamClient {
             ended.whenComplete((_, failure) -> {
                 isEnded = true;
                 if (failure != null) {
-                    run.cluster.scheduler.fail(new Violation("a stream failed: %s", failure));
+                    run.cluster.scheduler.fail(Violation.unwrap(failure));
                 }
             });
         }

@@ -213,8 +213,7 @@ final class SimTableClient {
 
     /** A future would swallow the exception. */
     private @Nullable Void fail(Throwable failure) {
-        scheduler.fail(
-                new Violation("a table operation failed: %s", String.valueOf(failure.getCause())));
+        scheduler.fail(Violation.unwrap(failure));
         return null;
     }
 }
