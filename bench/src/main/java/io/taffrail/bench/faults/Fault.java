@@ -34,9 +34,7 @@ record Fault(String name, String on, Set<Trait> traits, Step prepare, Step harm,
         /** The gateways stay healthy, so they must keep their readers connected. */
         SPARES_GATEWAYS,
         /** Exiting is a correct reaction of a node. */
-        MAY_EXIT,
-        /** It triggers a known defect, so it belongs to no set and runs only by name. */
-        KNOWN_DEFECT
+        MAY_EXIT
     }
 
     /** A part of a fault. */

@@ -35,14 +35,13 @@ final class Faults {
     }
 
     static boolean isInSet(Fault fault, String set) {
-        return !fault.has(Trait.KNOWN_DEFECT)
-                && switch (set) {
-                    case "all" -> true;
-                    case "processes" -> !fault.isApart();
-                    case "network" -> fault.isApart();
-                    case "features" -> fault.name().matches(FEATURES);
-                    default -> false;
-                };
+        return switch (set) {
+            case "all" -> true;
+            case "processes" -> !fault.isApart();
+            case "network" -> fault.isApart();
+            case "features" -> fault.name().matches(FEATURES);
+            default -> false;
+        };
     }
 
     /**

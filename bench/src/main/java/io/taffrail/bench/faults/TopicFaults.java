@@ -50,10 +50,9 @@ final class TopicFaults {
                                 "another topic, below min.insync.replicas",
                                 context -> degrade(context, false)),
                         Fault.of(
-                                        "degraded-topic-keyed",
-                                        "another topic, below min.insync.replicas, with keyed writes",
-                                        context -> degrade(context, true))
-                                .with(Trait.KNOWN_DEFECT),
+                                "degraded-topic-keyed",
+                                "another topic, below min.insync.replicas, with keyed writes",
+                                context -> degrade(context, true)),
                         Fault.of("join", "a new broker, followed by a rebalance", TopicFaults::join)
                                 .with(Trait.ADDS_BROKER)
                                 .onceInALoad())

@@ -3,7 +3,6 @@ package io.taffrail.bench.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.taffrail.bench.faults.Fault.Trait;
 import io.taffrail.bench.faults.FaultTable.Load;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -61,13 +60,7 @@ class FaultsTest {
     }
 
     @Test
-    void knownDefectsAreSelectedOnlyByName() {
-        for (String set : List.of("all", "processes", "features")) {
-            assertThat(Fault.named(set))
-                    .isNotEmpty()
-                    .noneMatch(each -> each.has(Trait.KNOWN_DEFECT));
-        }
-        assertThat(Fault.named("degraded-topic-keyed")).hasSize(1);
+    void workloadsAreSelectedByName() {
         assertThat(Feature.parse("all"))
                 .contains(Feature.QUEUE, Feature.TRAILING_MARKER)
                 .doesNotContain(Feature.LIBRDKAFKA);

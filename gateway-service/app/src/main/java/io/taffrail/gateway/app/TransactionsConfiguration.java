@@ -23,7 +23,6 @@ import io.taffrail.gateway.transaction.TransactionPool;
 import io.taffrail.gateway.transaction.TransactionPorts;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
-import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.runtime.ThreadLoop;
 import io.taffrail.metrics.Buckets;
 import java.util.concurrent.TimeUnit;
@@ -80,11 +79,7 @@ class TransactionsConfiguration {
                         config.producer().requestTimeoutMs(),
                         config.producer().deliveryTimeoutMs()),
                 topics::recordBytesMax,
-                each -> {
-                    PartitionImage partition =
-                            topics.image().partition(each.topic(), each.partition());
-                    return partition != null && !partition.hasLeader();
-                },
+                topics::isUnwritable,
                 ns -> committed.record(ns, TimeUnit.NANOSECONDS));
     }
 

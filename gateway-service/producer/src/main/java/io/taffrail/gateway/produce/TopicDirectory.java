@@ -6,6 +6,7 @@ import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
 import io.taffrail.gateway.link.ClusterMetadata;
+import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.SchemaNeed;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
@@ -57,6 +58,7 @@ public final class TopicDirectory {
     /** What a topic requires of each record. */
     private record TopicRules(
             int recordBytesMax,
+            int minInSyncReplicas,
             boolean isCompacted,
             boolean hasOwnTimes,
             long olderMaxMs,
@@ -145,6 +147,15 @@ public final class TopicDirectory {
         return rules(topic).isCompacted();
     }
 
+    /** Whether the partition is known to reject writes with {@code acks=all}. */
+    public boolean isUnwritable(TopicPartition id) {
+        PartitionImage partition = image().partition(id.topic(), id.partition());
+        return partition != null
+                && (!partition.hasLeader()
+                        || partition.isr().size()
+                                < partition.neededInSync(rules(id.topic()).minInSyncReplicas()));
+    }
+
     /** What the topic asks of its records by the schema registry. */
     public SchemaNeeds schemaNeeds(String topic) {
         return rules(topic).schemas();
@@ -188,6 +199,7 @@ public final class TopicDirectory {
                             Math.min(
                                     now.configs().topicInt(topic, TopicConfigs.MAX_MESSAGE_BYTES),
                                     now.configs().topicInt(topic, TopicConfigs.SEGMENT_BYTES)),
+                            now.configs().topicInt(topic, TopicConfigs.MIN_INSYNC_REPLICAS),
                             now.configs()
                                     .topicList(topic, TopicConfigs.CLEANUP_POLICY)
                                     .contains("compact"),

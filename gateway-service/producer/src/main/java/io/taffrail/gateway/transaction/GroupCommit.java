@@ -133,7 +133,7 @@ public final class GroupCommit<W extends WaitingWrite> {
         }
     }
 
-    /** Others would wait for a partition without a leader, and then for the abort. */
+    /** Such a partition also rejects the abort marker, which would block the transactional id. */
     private boolean isToRun(W write) {
         if (!steps.isNeeded(write)) {
             return false;
@@ -141,7 +141,7 @@ public final class GroupCommit<W extends WaitingWrite> {
         TopicPartition missing = null;
         for (TopicRecord record : write.write().records()) {
             TopicPartition partition = record.partition();
-            if (ports.isWithoutLeader().test(partition)) {
+            if (ports.isUnwritable().test(partition)) {
                 missing = partition;
             }
         }
@@ -150,7 +150,9 @@ public final class GroupCommit<W extends WaitingWrite> {
                     write,
                     new Rejected(
                             Rejection.LEADER_NOT_AVAILABLE,
-                            "partition " + missing + " has no leader: its replicas are down"));
+                            "partition "
+                                    + missing
+                                    + " has no leader or too few in-sync replicas: start its brokers"));
         }
         return missing == null;
     }

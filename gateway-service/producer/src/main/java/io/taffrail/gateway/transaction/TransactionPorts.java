@@ -15,7 +15,7 @@ import java.util.function.ToIntFunction;
  * @param loop on which all of them live
  * @param limits of their times and of the memory of what waits
  * @param batchBytesMax the {@code max.message.bytes} of a topic
- * @param isWithoutLeader whether a partition cannot be written to now
+ * @param isUnwritable whether a partition cannot be written to now
  * @param onCommitted told how many nanoseconds a transaction has taken
  */
 public record TransactionPorts(
@@ -24,7 +24,7 @@ public record TransactionPorts(
         Clock clock,
         TransactionLimits limits,
         ToIntFunction<String> batchBytesMax,
-        Predicate<TopicPartition> isWithoutLeader,
+        Predicate<TopicPartition> isUnwritable,
         LongConsumer onCommitted) {
 
     static final long NS_PER_MS = 1_000_000;
