@@ -21,10 +21,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class FaultCluster implements AutoCloseable {
 
+    /** The file beside the clusters' directories that resolves the names of separated nodes. */
+    static final String HOSTS = "hosts";
+
     private static final int CONTROLLERS = 3;
     private static final int GATEWAYS = 2;
     private static final long LOOK_NS = 100_000_000;
     private static final long WITHIN_NS = 90_000_000_000L;
+    private static final long RETURN_NS = 30_000_000_000L;
     private static final String LOOPBACK = "127.0.0.1";
 
     private final Path home;
@@ -61,11 +65,12 @@ final class FaultCluster implements AutoCloseable {
                                 directory,
                                 port,
                                 shape.brokers() + (shape.hasSpare() ? 1 : 0)));
-        this.network = shape.isApart() ? new Namespaces() : null;
+        this.network = shape.isApart() ? new Namespaces(directory.resolveSibling(HOSTS)) : null;
         if (network != null) {
             try {
                 for (Node each : nodes) {
                     each.runUnder(network.add(each.name()));
+                    each.addVariables(network.environment());
                 }
                 giveAddresses(nodes, network);
             } catch (IOException e) {
@@ -154,7 +159,7 @@ final class FaultCluster implements AutoCloseable {
         }
     }
 
-    /** Each port belongs to one node, so every mention of it gets that node's address. */
+    /** Each port belongs to one node, so every mention of it gets that node's host name. */
     private static void giveAddresses(List<Node> nodes, Namespaces network) throws IOException {
         for (Node reader : nodes) {
             String text = Files.readString(reader.settingsFile()).replace("\\:", ":");
@@ -163,10 +168,10 @@ final class FaultCluster implements AutoCloseable {
                     text =
                             text.replaceAll(
                                     LOOPBACK + ":" + port + "\\b",
-                                    network.address(each.name()) + ":" + port);
+                                    Namespaces.hostName(each.name()) + ":" + port);
                 }
             }
-            String own = network.address(reader.name());
+            String own = Namespaces.hostName(reader.name());
             text = text.replace("server.address=" + LOOPBACK, "server.address=" + own);
             if (!reader.role().equals("gateway")) {
                 text += "taffrail." + reader.role() + ".host=" + own + "\n";
@@ -218,6 +223,12 @@ final class FaultCluster implements AutoCloseable {
         nodes.add(broker);
         startAll();
         return broker;
+    }
+
+    /** Waits for a restarted node, which must be ready soon after its process has started. */
+    static void awaitReturn(Node node) {
+        awaitNode(node, "listening", node::isListening);
+        await(node.name() + " to rejoin", node::isReady, RETURN_NS);
     }
 
     private static void awaitNode(Node node, String state, BooleanSupplier isReached) {
@@ -326,11 +337,15 @@ final class FaultCluster implements AutoCloseable {
     }
 
     static void await(String what, BooleanSupplier wanted) {
-        long deadlineNs = System.nanoTime() + WITHIN_NS;
+        await(what, wanted, WITHIN_NS);
+    }
+
+    private static void await(String what, BooleanSupplier wanted, long withinNs) {
+        long deadlineNs = System.nanoTime() + withinNs;
         while (!wanted.getAsBoolean()) {
             if (System.nanoTime() > deadlineNs) {
                 throw new IllegalStateException(
-                        "waited %d s in vain for %s".formatted(WITHIN_NS / 1_000_000_000, what));
+                        "waited %d s in vain for %s".formatted(withinNs / 1_000_000_000, what));
             }
             LockSupport.parkNanos(LOOK_NS);
         }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +96,9 @@ public final class FaultRunner {
         if (mixed.isEmpty() && separate.isEmpty()) {
             throw new IllegalArgumentException(
                     "none of the selected faults can run: select others");
+        }
+        if (Stream.concat(mixed.stream(), separate.stream()).anyMatch(Fault::isApart)) {
+            Namespaces.resolveFrom(runner.data.resolve(FaultCluster.HOSTS));
         }
         // The nodes end with this process.
         Runtime.getRuntime().addShutdownHook(new Thread(runner::putAside));

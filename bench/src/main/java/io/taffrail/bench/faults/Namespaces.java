@@ -1,13 +1,15 @@
 package io.taffrail.bench.faults;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * A network namespace for each node, all on one bridge; the loads are outside, at the bridge. Where
@@ -15,21 +17,22 @@ import java.util.stream.Collectors;
  */
 final class Namespaces implements AutoCloseable {
 
+    private static final String HOSTS_PROPERTY = "jdk.net.hosts.file";
     private static final String BRIDGE = "tf-bridge";
     private static final Pattern LINK = Pattern.compile("^\\d+: (tf-v\\d+)@");
-    private static final String OUT_CHAIN =
-            "add chain inet faults out { type filter hook output priority 0 ; policy accept ; }";
-
-    /** The local port, and the peer's address and port, in a line of {@code ss}. */
-    private static final Pattern CONNECTION =
-            Pattern.compile(":(\\d+) +(?:\\[::ffff:)?([0-9.]+)]?:(\\d+)");
-
     private static final String SUBNET = "10.209.77.";
+    private static final int NUMBER_MAX = 254;
     private static final String OUTSIDE = SUBNET + "1";
 
     private final Map<String, String> addresses = new LinkedHashMap<>();
+    private final Path hosts;
+    private int lastNumber = 10;
 
-    Namespaces() throws IOException, InterruptedException {
+    /**
+     * @param hosts replaces DNS for the nodes and the clients
+     */
+    Namespaces(Path hosts) throws IOException, InterruptedException {
+        this.hosts = hosts;
         close();
         Shell.run("ip", "link", "add", BRIDGE, "type", "bridge");
         Shell.run("ip", "addr", "add", OUTSIDE + "/24", "dev", BRIDGE);
@@ -38,7 +41,11 @@ final class Namespaces implements AutoCloseable {
 
     /** Makes the node's namespace, and returns the words that run a command in it. */
     List<String> add(String node) throws IOException, InterruptedException {
-        int number = 11 + addresses.size();
+        // Old addresses are reused only after those of all nodes have changed many times.
+        do {
+            lastNumber = lastNumber == NUMBER_MAX ? 11 : lastNumber + 1;
+        } while (addresses.containsValue(SUBNET + lastNumber));
+        int number = lastNumber;
         String address = SUBNET + number;
         addresses.put(node, address);
         String name = namespace(node);
@@ -55,7 +62,43 @@ final class Namespaces implements AutoCloseable {
                 node,
                 "nft",
                 "add chain inet faults in { type filter hook input priority 0 ; policy accept ; }");
+        writeHosts();
         return List.of("ip", "netns", "exec", name);
+    }
+
+    /** Disconnects the node's machine, so that the end of its connections reaches no peer. */
+    void unplug(String node) throws IOException, InterruptedException {
+        in(node, "ip", "link", "del", "eth0");
+    }
+
+    /** Gives an unplugged, stopped node a new namespace and address under the same name. */
+    void replace(String node) throws IOException, InterruptedException {
+        Shell.run("ip", "netns", "del", namespace(node));
+        add(node);
+    }
+
+    private void writeHosts() throws IOException {
+        var text = new StringBuilder("127.0.0.1 localhost\n");
+        addresses.forEach((node, at) -> text.append(at + " " + hostName(node) + "\n"));
+        Path written = Files.writeString(Path.of(hosts + ".new"), text);
+        Files.move(written, hosts, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    static String hostName(String node) {
+        return node + ".test";
+    }
+
+    /** Makes this JVM resolve the nodes' names. Call it before the first use of the network. */
+    static void resolveFrom(Path hosts) {
+        System.setProperty(HOSTS_PROPERTY, hosts.toString());
+        System.setProperty("sun.net.inetaddr.ttl", "1");
+        System.setProperty("sun.net.inetaddr.negative.ttl", "1");
+    }
+
+    /** The variables with which a node resolves the other nodes' names. */
+    Map<String, String> environment() {
+        String given = System.getenv().getOrDefault("TAFFRAIL_JAVA_OPTS", "");
+        return Map.of("TAFFRAIL_JAVA_OPTS", given + " -D" + HOSTS_PROPERTY + "=" + hosts);
     }
 
     private static String namespace(String node) {
@@ -75,7 +118,7 @@ final class Namespaces implements AutoCloseable {
         return OUTSIDE;
     }
 
-    String address(String node) {
+    private String address(String node) {
         String address = addresses.get(node);
         if (address == null) {
             throw new IllegalArgumentException(node + " has no namespace: add it first");
@@ -118,7 +161,10 @@ final class Namespaces implements AutoCloseable {
 
     /** From now on nothing that the node sends arrives anywhere, not even outside the cluster. */
     void cutOutbound(String node) throws IOException, InterruptedException {
-        in(node, "nft", OUT_CHAIN);
+        in(
+                node,
+                "nft",
+                "add chain inet faults out { type filter hook output priority 0 ; policy accept ; }");
         in(node, "nft", "add rule inet faults out oif eth0 drop");
     }
 
@@ -128,27 +174,6 @@ final class Namespaces implements AutoCloseable {
                 node,
                 "nft",
                 "add rule inet faults in iif eth0 numgen random mod 100 < " + percent + " drop");
-    }
-
-    /**
-     * Drops the packets of the node's open connections to other nodes, as if its machine had been
-     * replaced. New connections work.
-     */
-    void silenceConnections(String node) throws IOException, InterruptedException {
-        String rules =
-                CONNECTION
-                        .matcher(Shell.run("ip", "netns", "exec", namespace(node), "ss", "-Htn"))
-                        .results()
-                        .filter(each -> addresses.containsValue(each.group(2)))
-                        .map(each ->
-                                ("; add rule inet faults in ip saddr %2$s tcp sport %3$s tcp dport %1$s drop"
-                                                + "; add rule inet faults out ip daddr %2$s tcp dport %3$s tcp sport %1$s drop")
-                                        .formatted(each.group(1), each.group(2), each.group(3)))
-                        .collect(Collectors.joining());
-        if (rules.isEmpty()) {
-            throw new IllegalStateException(node + " has no connection to another node");
-        }
-        in(node, "nft", OUT_CHAIN + rules);
     }
 
     /** Everything of the node arrives again. */

@@ -128,16 +128,18 @@ final class NetworkCuts {
         }
     }
 
-    /** The cluster must recover while the old connections are still silent. */
     private static Fault replaceMachine(Role role) {
         return Fault.ofNetwork(
                 "replace-machine" + suffix(role),
-                title(role) + ", restarted without closing its connections",
+                title(role) + ", vanished and restarted at another address",
                 context -> {
                     Node node = role.in(context);
-                    context.cluster().network().silenceConnections(node.name());
-                    context.killAndRestart(List.of(node));
-                    context.cluster().awaitWhole();
+                    context.cluster().network().unplug(node.name());
+                    context.kill(List.of(node));
+                    context.rest(CUT_S);
+                    context.cluster().network().replace(node.name());
+                    node.start();
+                    FaultCluster.awaitReturn(node);
                 });
     }
 

@@ -44,6 +44,7 @@ class FaultRunTest {
     @Test
     @Tag("swarm")
     void transactionalProgramsSurviveTwentyPausesAndIsolationsOfGateways() {
+        assumeTrue("root".equals(System.getProperty("user.name")), "Network faults need root");
         run(
                 30,
                 1,
