@@ -14,6 +14,7 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -144,6 +145,8 @@ final class AvroLogicalTypes {
     /** A decimal number: its digits as an integer in bytes; the scale is in the schema. */
     static final class Decimal extends AvroType {
 
+        private static final Pattern FRACTION = Pattern.compile("[+-]?\\d+\\.\\d+");
+
         private final int precision;
         private final int scale;
         private final int length;
@@ -166,6 +169,12 @@ final class AvroLogicalTypes {
             if (digits == null) {
                 throw Unfit.at(json, expected());
             }
+            if (isAmbiguous(json)) {
+                throw Unfit.at(
+                        json,
+                        "a JSON number without quotes, because this string could also be the bytes of "
+                                + new BigDecimal(digits, scale).toPlainString());
+            }
             byte[] value = digits.toByteArray();
             if (length == AvroBasicTypes.Octets.ANY) {
                 out.writeBytes(value);
@@ -180,16 +189,31 @@ final class AvroLogicalTypes {
             out.write(all, 0, length);
         }
 
+        /** In Avro's JSON encoding a string is the bytes, but clients also send "12.5" for 12.5. */
+        private boolean isAmbiguous(JsonParser json) {
+            return isTagged
+                    && json.currentToken() == JsonToken.VALUE_STRING
+                    && FRACTION.matcher(json.getString()).matches()
+                    && unscaled(ofBytes(json.getString())) != null;
+        }
+
         /** The number without its point, or null when there is none that fits. */
         private @Nullable BigInteger digits(JsonParser json) {
-            BigDecimal value =
-                    switch (json.currentToken()) {
-                        // The parser would cache its decimal, and a double branch lose -0.0.
-                        case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parse(json.getString());
-                        case VALUE_STRING ->
-                                isTagged ? ofBytes(json.getString()) : parse(json.getString());
-                        default -> null;
-                    };
+            return switch (json.currentToken()) {
+                // The parser would cache its decimal, and a double branch lose -0.0.
+                case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> unscaled(parse(json.getString()));
+                case VALUE_STRING -> digits(json.getString());
+                default -> null;
+            };
+        }
+
+        private @Nullable BigInteger digits(String text) {
+            BigInteger ofBytes = isTagged ? unscaled(ofBytes(text)) : null;
+            boolean isNumber = !isTagged || (ofBytes == null && FRACTION.matcher(text).matches());
+            return isNumber ? unscaled(parse(text)) : ofBytes;
+        }
+
+        private @Nullable BigInteger unscaled(@Nullable BigDecimal value) {
             if (value == null || value.signum() == 0) {
                 return value == null ? null : BigInteger.ZERO;
             }

@@ -176,6 +176,22 @@ class AvroCodecTest {
         assertThat(codec.encode(json, 0, json.length, 0, Unions.TAGGED)).isEqualTo(record);
     }
 
+    @Test
+    void aQuotedFractionIsNeverStoredAsItsBytes() throws Exception {
+        String schema =
+                "{\"type\":\"bytes\",\"logicalType\":\"decimal\",\"precision\":%d,\"scale\":2}";
+        byte[] json = "\"12.5\"".getBytes(UTF_8);
+
+        RecordCodec narrow = codec(schema.formatted(6));
+        byte[] record = narrow.encode(json, 0, json.length, 0, Unions.TAGGED);
+        assertThat(decode(narrow, record, Unions.PLAIN)).isEqualTo("12.50");
+
+        RecordCodec wide = codec(schema.formatted(10));
+        assertThatThrownBy(() -> wide.encode(json, 0, json.length, 0, Unions.TAGGED))
+                .hasMessageContaining("without quotes")
+                .hasMessageContaining("8253722.13");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
