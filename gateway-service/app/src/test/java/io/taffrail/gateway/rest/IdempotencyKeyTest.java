@@ -37,6 +37,25 @@ class IdempotencyKeyTest {
         gateway.close();
     }
 
+    @Test
+    void theLimitCountsTheHeadersThatEveryRecordRepeats() throws Exception {
+        gateway.cluster().addTopic("repeated", 1);
+        var batch =
+                new Door(
+                        "/topics/{t}/records",
+                        "1\n".repeat(10_000),
+                        10_000,
+                        "Content-Type",
+                        "application/x-ndjson");
+
+        var large = batch.post("repeated", "a", "Kafka-Header-Context", "x".repeat(30_000));
+        assertThat(large.statusCode()).as(large.body()).isEqualTo(413);
+        assertThat(large.body()).contains("with their keys and headers");
+
+        var small = batch.post("repeated", "a", "Kafka-Header-Context", "x".repeat(100));
+        assertThat(small.statusCode()).isEqualTo(200);
+    }
+
     /** A request with records for a topic. */
     private record Door(String path, String body, int records, String... headers) {
 

@@ -1,8 +1,10 @@
 package io.taffrail.gateway.rest;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
@@ -25,9 +27,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchSender {
 
+    /** A keyed write is encoded for its key's owner, decoded there, and copied into batches. */
+    private static final int HEAP_PER_STORED_BYTE = 4;
+
+    /** An excess of this size is not worth a second reservation. */
+    private static final int SMALL_BYTES = 64 * 1024;
+
+    /** What a record may add to its share of the body, if the heap is small. */
+    private static final int RECORD_EXTRA_BYTES = 256;
+
     private final TopicDirectory topics;
     private final BatchingProducer producer;
     private final RequestMemory memory;
+    private final long storedBytesMax;
     private final KeyedSender keyed;
     private final IntConsumer recordsIn;
 
@@ -37,12 +49,16 @@ final class BatchSender {
     BatchSender(
             TopicDirectory topics,
             BatchingProducer producer,
-            RequestMemory memory,
+            BodyReader bodies,
             KeyedSender keyed,
             IntConsumer recordsIn) {
         this.topics = topics;
         this.producer = producer;
-        this.memory = memory;
+        this.memory = bodies.memory();
+        this.storedBytesMax =
+                Math.max(
+                        bodies.bytesMax() + (long) Admission.RECORDS_MAX * RECORD_EXTRA_BYTES,
+                        memory.sending().bytesMax() / 2);
         this.keyed = keyed;
         this.recordsIn = recordsIn;
     }
@@ -90,16 +106,35 @@ final class BatchSender {
             HttpCall call, RequestKey key, RecordSource records, Supplier<TopicImage> topic)
             throws InterruptedException {
         List<NewRecord> all = new ArrayList<>();
+        long storedBytes;
         try (ReservedMemory heap = memory.sending().takeToGoOn(records.nextHeapBytes())) {
             while (records.hasNext() && all.size() <= Admission.RECORDS_MAX) {
                 heap.adjust(heap.bytes() + records.nextHeapBytes());
                 all.addAll(records.next());
             }
-            AwaitedDeliveries deliveries = keyed.send(call, key, topic.get(), all);
-            var outcomes = new Outcomes(memory);
-            outcomes.add(all, deliveries);
-            return outcomes;
+            storedBytes = all.stream().mapToLong(NewRecord::weightBytes).sum();
+            if (HEAP_PER_STORED_BYTE * storedBytes <= heap.bytes() + SMALL_BYTES) {
+                return sendOnce(call, key, all, topic.get());
+            }
         }
+        // Records share their request's key and headers, but each is stored with a copy.
+        if (storedBytes > storedBytesMax) {
+            throw new ProblemException(
+                    Problem.tooLarge(
+                            "the records have %d bytes with their keys and headers, but the limit for a request with an Idempotency-Key is %d: send them in several requests"
+                                    .formatted(storedBytes, storedBytesMax)));
+        }
+        try (var _ = memory.sending().takeToGoOn(HEAP_PER_STORED_BYTE * storedBytes)) {
+            return sendOnce(call, key, all, topic.get());
+        }
+    }
+
+    private Outcomes sendOnce(
+            HttpCall call, RequestKey key, List<NewRecord> records, TopicImage topic) {
+        AwaitedDeliveries deliveries = keyed.send(call, key, topic, records);
+        var outcomes = new Outcomes(memory);
+        outcomes.add(records, deliveries);
+        return outcomes;
     }
 
     /** Reads the first portion, and sends it when it is the only one. */

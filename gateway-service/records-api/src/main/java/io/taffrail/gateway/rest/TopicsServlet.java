@@ -86,7 +86,7 @@ public final class TopicsServlet extends HttpServlet {
                                 "Duration of HTTP produce requests, from the first byte to the last")
                         .serviceLevelObjectives(Buckets.REQUESTS)
                         .register(meters);
-        var batches = new BatchSender(topics, producer, bodies.memory(), keyed, recordsIn);
+        var batches = new BatchSender(topics, producer, bodies, keyed, recordsIn);
 
         PartitionReader reader = subscriptions.fetches().reader();
         KnownSchemas schemas = subscriptions.fetches().schemas();
