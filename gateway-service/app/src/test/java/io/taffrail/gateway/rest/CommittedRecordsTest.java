@@ -249,6 +249,27 @@ class CommittedRecordsTest {
         assertThat(http.get(key).body()).contains("\"value\":\"apple\"");
     }
 
+    @Test
+    void aKeyBehindAnotherKeysOpenTransactionIsNotReportedAsAbsentOrChanged() throws Exception {
+        gateway.cluster().addTopic("stock", 1);
+        gateway.cluster()
+                .apply(
+                        new ConfigChanged(
+                                ConfigResource.topic("stock"), "cleanup.policy", "compact"));
+        write("stock", 1, "other");
+        String key = "/topics/stock/table/pear";
+        var body = BodyPublishers.ofString("1");
+        String tag = http.send("PUT", key, body).headers().firstValue("ETag").orElseThrow();
+
+        assertThat(http.send("PUT", key, body, "If-Match", tag).statusCode()).isEqualTo(409);
+        assertThat(http.send("DELETE", key, BodyPublishers.noBody()).statusCode()).isEqualTo(409);
+
+        end("stock", 1, true);
+        assertThat(http.send("PUT", key, body, "If-Match", tag).statusCode()).isEqualTo(200);
+        assertThat(http.send("DELETE", key, BodyPublishers.noBody()).statusCode()).isEqualTo(200);
+        assertThat(http.send("DELETE", key, BodyPublishers.noBody()).statusCode()).isEqualTo(404);
+    }
+
     private static HttpResponse<String> put(String value, String... headers) throws Exception {
         return http.send(
                 "PUT", "/topics/prices/table/apple", BodyPublishers.ofString(value), headers);

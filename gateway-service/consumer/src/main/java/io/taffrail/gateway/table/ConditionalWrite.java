@@ -51,7 +51,19 @@ public record ConditionalWrite(
 
     /** After a rejection, the record may or may not be stored. */
     public CompletableFuture<Answer<Outcome>> run() {
-        return attempt(1, Map.of());
+        return attempt(1, Map.of())
+                .thenCompose(response ->
+                        response.thenRequest(outcome ->
+                                outcome instanceof NotAllowed ? confirm() : done(outcome)));
+    }
+
+    /** An open transaction of any key hides later writes, even acknowledged ones. */
+    private CompletableFuture<Answer<Outcome>> confirm() {
+        return transactions
+                .awaitAll(partitions)
+                .thenCompose(response ->
+                        response.thenRequest(hidden ->
+                                hidden.isPresent() ? done(hidden.get()) : attempt(1, Map.of())));
     }
 
     private CompletableFuture<Answer<Outcome>> attempt(

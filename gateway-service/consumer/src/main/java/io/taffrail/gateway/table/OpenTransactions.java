@@ -4,8 +4,11 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.table.ConditionalWrite.Hidden;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Scheduler;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
@@ -28,6 +31,30 @@ public final class OpenTransactions {
     /** Empty once no transaction hides the offset, or else where the open transaction begins. */
     public CompletableFuture<Answer<OptionalLong>> awaitEnd(TopicPartition partition, long offset) {
         return awaitEnd(partition, offset, 1);
+    }
+
+    /** Empty once every record that the partitions have now is visible or aborted. */
+    public CompletableFuture<Answer<Optional<Hidden>>> awaitAll(List<TopicPartition> partitions) {
+        return partitions.stream()
+                .map(this::awaitAll)
+                .reduce(
+                        CompletableFuture.completedFuture(Answer.of(Optional.empty())),
+                        (one, other) -> one.thenCombine(other, OpenTransactions::first));
+    }
+
+    private CompletableFuture<Answer<Optional<Hidden>>> awaitAll(TopicPartition partition) {
+        return reader.offset(partition, PartitionReader.LATEST, Isolation.UNCOMMITTED)
+                .thenCompose(end -> end.thenRequest(offset -> awaitEnd(partition, offset - 1)))
+                .thenApply(response ->
+                        response.map(from ->
+                                from.stream()
+                                        .mapToObj(offset -> new Hidden(partition, offset))
+                                        .findAny()));
+    }
+
+    private static Answer<Optional<Hidden>> first(
+            Answer<Optional<Hidden>> one, Answer<Optional<Hidden>> other) {
+        return one.flatMap(hidden -> hidden.isPresent() ? one : other);
     }
 
     private CompletableFuture<Answer<OptionalLong>> awaitEnd(

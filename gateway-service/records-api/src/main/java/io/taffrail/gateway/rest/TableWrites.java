@@ -220,6 +220,19 @@ final class TableWrites {
 
         /** The key's records, or null for a PUT that does without a large table. */
         private @Nullable KeyLookup find(byte @Nullable [] value) {
+            KeyLookup found = findVisible(value);
+            if (value != null || found == null || found.latest() != null) {
+                return found;
+            }
+            // An open transaction of any key may hide the record to delete.
+            ReadEndpoint.orProblem(transactions.awaitAll(partitions).join())
+                    .ifPresent(hidden -> {
+                        throw new ProblemException(Preconditions.problem(hidden));
+                    });
+            return findVisible(null);
+        }
+
+        private @Nullable KeyLookup findVisible(byte @Nullable [] value) {
             boolean mayBeBlind = value != null && !form.keyVersions().areSeveral();
             boolean isOptional = mayBeBlind && !key.stored().isAmbiguous();
             if (isOptional && reader.isUnavailable(topic.name()).join()) {
