@@ -234,6 +234,42 @@ class ProduceEndpointTest {
     }
 
     @Test
+    void recordModeAppliesToEveryContentTypeOrIsRejected() throws Exception {
+        gateway.cluster().addTopic("modes", 1);
+        String path = "/topics/modes/records?mode=record";
+        String tombstone = "{\"key\":\"k\",\"value\":null}";
+        for (var rejected :
+                List.of(
+                        http.post(path + "s", tombstone),
+                        http.post(path + "&key=other", tombstone),
+                        http.post(path + "&partition=0", tombstone),
+                        http.post(path, tombstone, "Kafka-Header-Trace", "1"),
+                        http.post(path, tombstone, type("application/cloudevents+json")),
+                        http.post(path, "{\"value\":1,\"timestamp\":-5}"))) {
+            assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(400);
+        }
+
+        assertThat(http.post(path, tombstone, type("application/json")).statusCode())
+                .isEqualTo(200);
+
+        assertThat(http.records("modes"))
+                .containsOnlyOnce("\"offset\":")
+                .contains("\"key\":\"k\",\"value\":null");
+    }
+
+    @Test
+    void aKeyInBase64IsDecoded() throws Exception {
+        gateway.cluster().addTopic("decoded", 1);
+        String path = "/topics/decoded/records?key_format=base64&key=";
+
+        assertThat(http.send("DELETE", path + "azE", BodyPublishers.noBody()).statusCode())
+                .isEqualTo(201);
+        assertThat(http.post(path + "*", "v").statusCode()).isEqualTo(400);
+
+        assertThat(http.records("decoded")).contains("\"key\":\"k1\",\"value\":null");
+    }
+
+    @Test
     void whenSomeLinesFailEachSaysSo() throws Exception {
         gateway.cluster().addTopic("mixed", 1);
         var answer =

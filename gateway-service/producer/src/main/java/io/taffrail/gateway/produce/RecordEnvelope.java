@@ -287,7 +287,8 @@ public final class RecordEnvelope {
 
     private static long timestamp(JsonObject member) throws Malformed {
         Long timestampMs = Timestamps.parse(member.text());
-        if (timestampMs == null) {
+        // Records that were read without a timestamp have -1.
+        if (timestampMs == null || timestampMs < -1) {
             throw new Malformed(
                     "\"timestamp\" is "
                             + member.text()

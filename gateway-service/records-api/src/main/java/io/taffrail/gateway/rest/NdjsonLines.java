@@ -39,17 +39,36 @@ final class NdjsonLines {
     }
 
     static NdjsonLines of(HttpCall call) {
+        return new NdjsonLines(
+                hasEnvelopes(call), call.mediaType().equals(SEQUENCE), ProduceRequest.of(call));
+    }
+
+    /**
+     * Whether the request has {@code mode=record}, whatever its content type.
+     *
+     * @throws ProblemException if the mode is unknown, or other options cannot apply to it
+     */
+    static boolean hasEnvelopes(HttpCall call) {
         String mode = call.query("mode", "value");
-        boolean isSequence = call.mediaType().equals(SEQUENCE);
-        ProduceRequest request = ProduceRequest.of(call);
-        return switch (mode) {
-            case "value" -> new NdjsonLines(false, isSequence, request);
-            case "record" -> new NdjsonLines(true, isSequence, request);
-            default ->
-                    throw new ProblemException(
-                            Problem.badRequest(
-                                    "unknown mode=" + mode + ": use value, record or csv"));
-        };
+        if (mode.equals("value") || CsvRows.isRequested(call)) {
+            return false;
+        }
+        if (!mode.equals("record")) {
+            throw new ProblemException(
+                    Problem.badRequest("unknown mode=" + mode + ": use value, record or csv"));
+        }
+        if (EventRequest.isEvent(call) || EventRequest.isBatch(call)) {
+            throw new ProblemException(
+                    Problem.badRequest("mode=record does not apply to CloudEvents: omit it"));
+        }
+        String option = ProduceRequest.of(call).anyOption();
+        if (option != null) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "with mode=record the request cannot set the %s: use the field \"%1$s\" of each record"
+                                    .formatted(option)));
+        }
+        return true;
     }
 
     /** Up to where the bytes have whole records, while more may come. */

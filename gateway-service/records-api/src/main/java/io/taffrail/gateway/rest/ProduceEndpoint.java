@@ -78,6 +78,7 @@ final class ProduceEndpoint {
     }
 
     void post(HttpCall call, String topicName) throws IOException, InterruptedException {
+        boolean hasEnvelopes = NdjsonLines.hasEnvelopes(call);
         TopicImage topic = topic(call, topicName);
         RequestKey key = key(call);
         if (CsvRows.isRequested(call)) {
@@ -94,7 +95,7 @@ final class ProduceEndpoint {
                         EventRequest.event(call, body.bytes(), clock.nowMs(), isDataAlone(topic));
                 single(call, topic, event, key);
             }
-        } else if (!LINES.contains(call.mediaType())) {
+        } else if (!hasEnvelopes && !LINES.contains(call.mediaType())) {
             // A retry may have been stored under an earlier size limit.
             if (key == null) {
                 requireFits(call, topic);

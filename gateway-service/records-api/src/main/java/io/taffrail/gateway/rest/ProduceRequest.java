@@ -32,6 +32,20 @@ public record ProduceRequest(
         return new ProduceRequest(key(call), partition(call), timestamp(call), headers(call));
     }
 
+    /** The name of an option that is set, or null. */
+    @Nullable String anyOption() {
+        if (key != null) {
+            return "key";
+        }
+        if (partition != NewRecord.ANY_PARTITION) {
+            return "partition";
+        }
+        if (timestampMs != null) {
+            return "timestamp";
+        }
+        return headers.isEmpty() ? null : "headers";
+    }
+
     /** The record with that value and these options. */
     public NewRecord record(byte @Nullable [] value, long nowMs) {
         return new NewRecord(
@@ -71,12 +85,7 @@ public record ProduceRequest(
     private static byte @Nullable [] key(HttpCall call) {
         String base64 = call.header("Kafka-Key-Base64");
         if (base64 != null) {
-            byte[] key = LenientBase64.decode(base64);
-            if (key == null) {
-                throw new ProblemException(
-                        Problem.badRequest("Kafka-Key-Base64 is not base64: " + base64));
-            }
-            return key;
+            return base64Key("Kafka-Key-Base64", base64);
         }
         String header = call.header("Kafka-Key");
         String text = header == null ? call.query("key") : header;
@@ -84,10 +93,21 @@ public record ProduceRequest(
             return null;
         }
         DataFormat format = SubscribeQuery.format(call, "key_format");
+        if (format == DataFormat.BASE64) {
+            return base64Key("the key", text);
+        }
         if (format.isNumber()) {
             return numericKey(text, format);
         }
         return header == null ? text.getBytes(StandardCharsets.UTF_8) : utf8OfHeader(header);
+    }
+
+    private static byte[] base64Key(String source, String text) {
+        byte[] key = LenientBase64.decode(text);
+        if (key == null) {
+            throw new ProblemException(Problem.badRequest(source + " is not base64: " + text));
+        }
+        return key;
     }
 
     static byte[] numericKey(String text, DataFormat format) {
