@@ -16,7 +16,7 @@ image:
   # Names of image pull secrets.
   pullSecrets: []
 
-# Kafka broker settings, applied to every node. Dynamic changes (kafka-configs, or PUT over HTTP) take precedence.
+# The settings of docs/reference/settings.md, applied to every node. Dynamic changes (kafka-configs, or PUT over HTTP) take precedence.
 settings:
   default.replication.factor: "3"
   min.insync.replicas: "2"

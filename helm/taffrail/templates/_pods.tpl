@@ -85,7 +85,7 @@ readinessProbe:
 - name: TAFFRAIL_DIRECT_MEMORY
   value: {{ (index . 1).directMemory | quote }}
 {{- range $name, $value := (index . 0).Values.settings }}
-- name: KAFKA_{{ $name | replace "_" "__" | replace "-" "___" | replace "." "_" | upper }}
+- name: {{ include "taffrail.variable" $name }}
   value: {{ $value | toString | quote }}
 {{- end }}
 {{- with (index . 1).env }}

@@ -21,3 +21,4 @@
 {{- end -}}
 {{- end -}}
 {{- end -}}
+{{- include "taffrail.checkSettings" . -}}

@@ -1,0 +1,28 @@
+{{/* The variable of a setting. Taffrail's and Spring's names drop their dashes; Kafka's have a prefix. Argument: the name */}}
+{{- define "taffrail.variable" -}}
+{{- if regexMatch "^(taffrail|server|spring|springdoc|management|logging)[.]" . -}}
+{{ . | replace "-" "" | replace "." "_" | upper }}
+{{- else -}}
+KAFKA_{{ . | replace "_" "__" | replace "-" "___" | replace "." "_" | upper }}
+{{- end -}}
+{{- end -}}
+
+{{/* Rejects the settings that the chart or the image determines, which would be ignored or would break the pods. */}}
+{{- define "taffrail.checkSettings" -}}
+{{- $remedies := dict
+  "(node|broker)[.]id|taffrail[.][a-z]+[.]node-id" "Ids follow the pods' ordinals; set broker.replicas, controller.replicas or gateway.replicas"
+  "controller[.]quorum[.](voters|bootstrap[.]servers)|taffrail[.][a-z]+[.](peers|controllers|joinable)" "Set controller.replicas"
+  "log[.]dirs?|metadata[.]log[.]dir|taffrail[.](data|controller[.]data-dir|broker[.]log-directories)" "Set broker.storage or controller.storage"
+  "port|(advertised[.])?listeners|taffrail[.](advertise|[a-z]+[.](kafka-)?(host|port|advertised-.*|further-.*))" "Set external.enabled and external.advertised"
+  "(management[.])?server[.](port|address)" "Set gateway.service or ingress"
+  "server[.]ssl[.].*" "Set tls.enabled and tls.secretName, and other HTTPS options as variables in gateway.env"
+  "taffrail[.](security[.]node-secret-file|controller[.]first-users-file)" "Set security.secretName"
+  "taffrail[.]security[.]transition" "Set security.transition" -}}
+{{- range $name, $_ := .Values.settings -}}
+{{- range $pattern, $remedy := $remedies -}}
+{{- if regexMatch (printf "^(%s)$" $pattern) $name -}}
+{{- fail (printf "settings cannot contain %s, because the chart determines it. %s." $name $remedy) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
