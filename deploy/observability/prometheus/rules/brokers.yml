@@ -123,8 +123,11 @@ groups:
           summary: "Queue {{ $labels.group }} on {{ $labels.topic }} cannot write {{ $value }} dead letters"
           description: "The dead-letter topic is missing or rejects writes. `taffrail queue describe` shows the reason."
 
+      # increase() misses what a process counted before its first scrape, so the total of a new process counts too.
       - alert: TaffrailQueueLosesRecords
-        expr: increase(taffrail_queue_finished_total{outcome="lost"}[15m]) > 0
+        expr: |
+          ((taffrail_queue_finished_total{outcome="lost"} and on (cluster, namespace, release, instance) process_uptime_seconds < 900)
+            or increase(taffrail_queue_finished_total{outcome="lost"}[15m])) > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }}: records were deleted before their queue had finished them"

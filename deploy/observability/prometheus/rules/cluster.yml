@@ -11,16 +11,15 @@ groups:
           summary: "{{ $labels.instance }} is not responding"
           description: "The node has not responded to a scrape for a minute. Other brokers lead its partitions if their replicas were in sync. Check its log, and restart it."
 
-      # A pod without an address is not a target, so TaffrailNodeDown misses it.
+      # A pod without an address is not a target, so TaffrailNodeDown misses it. Fenced gateways can leave the count, so only live ones matter.
       - alert: TaffrailNodeMissing
         expr: |
           (max by (cluster, namespace, release, role) (taffrail_nodes{role="broker", state="fenced"}) > 0)
-            or (max by (cluster, namespace, release, role) (taffrail_nodes{role="gateway", state="fenced"}) > 0)
-              and (max by (cluster, namespace, release, role) (taffrail_nodes{state="up"}) < 1)
+            or (max by (cluster, namespace, release, role) (taffrail_nodes{role="gateway", state="up"}) < 1)
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} nodes with the role {{ $labels.role }} are not in contact with the controller"
+          summary: "Nodes with the role {{ $labels.role }} are not in contact with the controller"
           description: "A broker is down, or all gateways are. Start them, or decommission a broker that will not return."
 
       - alert: TaffrailControllerMissing
@@ -71,8 +70,12 @@ groups:
           summary: "{{ $value }} partitions are under-replicated"
           description: "One more failure may stop writes. A broker is down, slow, or new and still catching up."
 
+      # increase() misses what a process counted before its first scrape, so the total of a new process counts too.
       - alert: TaffrailUncleanElection
-        expr: sum by (cluster, namespace, release) (increase(taffrail_partition_leader_elections_total{unclean="true"}[10m])) > 0
+        expr: |
+          sum by (cluster, namespace, release) (
+            (taffrail_partition_leader_elections_total{unclean="true"} and on (cluster, namespace, release, instance) process_uptime_seconds < 600)
+              or increase(taffrail_partition_leader_elections_total{unclean="true"}[10m])) > 0
         labels: {severity: critical}
         annotations:
           summary: "An unclean leader election may have lost acknowledged records"

@@ -427,3 +427,37 @@ tests:
             value: 1
           - labels: 'ALERTS{alertname="TaffrailQueueLosesRecords", alertstate="firing", severity="critical", instance="broker-1:8080", outcome="lost"}'
             value: 1
+
+  - name: a loss before the first scrape of a new process is reported, but an old loss is not
+    interval: 1m
+    input_series:
+      - {series: 'process_uptime_seconds{cluster="new", instance="node:8080"}', values: "20+60x30"}
+      - {series: 'process_uptime_seconds{cluster="old", instance="node:8080"}', values: "9000+60x30"}
+      - {series: 'taffrail_partition_leader_elections_total{cluster="new", instance="node:8080", unclean="true"}', values: "1x30"}
+      - {series: 'taffrail_partition_leader_elections_total{cluster="old", instance="node:8080", unclean="true"}', values: "1x30"}
+      - {series: 'taffrail_queue_finished_total{cluster="new", instance="node:8080", outcome="lost"}', values: "7x30"}
+      - {series: 'taffrail_queue_finished_total{cluster="old", instance="node:8080", outcome="lost"}', values: "7x30"}
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS)
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="TaffrailUncleanElection", cluster="new"}', value: 1}
+          - {labels: '{alertname="TaffrailQueueLosesRecords", cluster="new"}', value: 1}
+      - expr: ALERTS
+        eval_time: 20m
+        exp_samples: []
+
+  - name: missing gateways are still reported after their registrations have expired
+    interval: 1m
+    input_series:
+      - {series: 'taffrail_nodes{cluster="a", role="gateway", state="fenced"}', values: "2x5 0x20"}
+      - {series: 'taffrail_nodes{cluster="a", role="gateway", state="up"}', values: "0x26"}
+    promql_expr_test:
+      - expr: ALERTS{alertname="TaffrailNodeMissing"}
+        eval_time: 7m
+        exp_samples: &missing
+          - labels: 'ALERTS{alertname="TaffrailNodeMissing", alertstate="firing", severity="critical", cluster="a", role="gateway"}'
+            value: 1
+      - expr: ALERTS{alertname="TaffrailNodeMissing"}
+        eval_time: 25m
+        exp_samples: *missing
