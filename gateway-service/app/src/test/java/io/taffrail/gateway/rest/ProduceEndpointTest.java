@@ -266,6 +266,9 @@ class ProduceEndpointTest {
                 .isEqualTo(201);
         assertThat(http.post(path + "*", "v").statusCode()).isEqualTo(400);
 
+        assertThat(http.post(path + "YWJ+", "v").statusCode()).isEqualTo(201);
+
+        assertThat(http.records("decoded")).contains("\"key\":\"ab~\"");
         assertThat(http.records("decoded")).contains("\"key\":\"k1\",\"value\":null");
     }
 

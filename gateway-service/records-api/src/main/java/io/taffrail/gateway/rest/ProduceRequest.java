@@ -94,7 +94,8 @@ public record ProduceRequest(
         }
         DataFormat format = SubscribeQuery.format(call, "key_format");
         if (format == DataFormat.BASE64) {
-            return base64Key("the key", text);
+            // A query turns an unencoded + into a space.
+            return base64Key("the key", text.replace(' ', '+'));
         }
         if (format.isNumber()) {
             return numericKey(text, format);
