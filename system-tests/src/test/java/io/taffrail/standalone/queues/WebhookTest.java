@@ -169,7 +169,7 @@ class WebhookTest {
         topic("signed");
         String secret = create("signed", "");
         call(
-                201,
+                200,
                 "POST /topics/signed/records?mode=record",
                 "{'key':'k','value':'größe','headers':{'webhook-id':'x','X-A':'1\\r\\nX-B: 2'}}");
 
