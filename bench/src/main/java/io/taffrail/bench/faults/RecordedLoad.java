@@ -177,6 +177,13 @@ final class RecordedLoad implements AutoCloseable {
                                         found)));
     }
 
+    void checkKeyedRate(Interval before, Interval during) {
+        if (has(Feature.KEYED)) {
+            System.err.println(
+                    RecoveryChecker.checkRate(HttpLoad.ONCE, operations(), before, during, result));
+        }
+    }
+
     void checkReadable() {
         topic.checkReadable(result);
         table.checkReadable(result);

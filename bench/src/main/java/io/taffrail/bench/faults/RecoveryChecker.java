@@ -21,6 +21,8 @@ final class RecoveryChecker {
     /** Enough for a writer to use every partition, coordinator and gateway. */
     static final int WRITES_MIN = 8;
 
+    static final int RATE_WRITES_MIN = 100;
+
     /** An event of the alerts topic. */
     record Alert(String id, String type, String subject, boolean isFiring) {}
 
@@ -46,6 +48,32 @@ final class RecoveryChecker {
                         period.fromNs());
             }
         }
+    }
+
+    /**
+     * A writer must keep 90 % of its rate. Fewer than {@link #RATE_WRITES_MIN} writes are reported
+     * but not checked, because one slow sync would decide the result.
+     *
+     * @param during as long as {@code before}
+     * @return the two counts, as text
+     */
+    static String checkRate(
+            String writer,
+            List<Operation> operations,
+            Interval before,
+            Interval during,
+            CheckResult result) {
+        List<Operation> own =
+                operations.stream().filter(each -> each.client().equals(writer)).toList();
+        long expected = acknowledged(own, before).count();
+        long actual = acknowledged(own, during).count();
+        String counts =
+                "%s completed %d writes to a healthy topic during the fault, and %d before it"
+                        .formatted(writer, actual, expected);
+        if (expected >= RATE_WRITES_MIN && actual < 0.9 * expected) {
+            result.add(Violation.UNAVAILABLE, counts, during.fromNs());
+        }
+        return counts;
     }
 
     /** No write may succeed during a period in which its topic has too few replicas. */

@@ -17,7 +17,8 @@ final class TopicFaults {
 
     private static final String REBALANCE = "/v3/clusters/local/rebalance";
     private static final int DEGRADED_WRITERS = 8;
-    private static final long DEGRADED_PERIOD_NS = 200_000_000;
+    private static final long DEGRADED_PERIOD_NS = 50_000_000;
+    private static final int DEGRADED_S = 4;
     private static final int JOB_BYTES = 10_000;
     private static final int PURGED_OFFSETS_REQUESTED = 20;
 
@@ -138,15 +139,18 @@ final class TopicFaults {
                                                                 .replicas(),
                                                         context.chance())
                                                 .id());
-        context.stopInOrder(replica);
-        long startNs = System.nanoTime();
         var writers = new Clients();
         try {
             for (int i = 0; i < DEGRADED_WRITERS; i++) {
                 String name = "degraded-" + i;
                 writers.start(name, () -> post(degraded, name, isKeyed, writers));
             }
-            context.rest(2);
+            Interval before = rest(context);
+            // A kill leaves transactions in flight that cannot end.
+            context.kill(List.of(replica));
+            long startNs = System.nanoTime();
+            load.checkWritable();
+            load.checkKeyedRate(before, rest(context));
             load.checkWritable();
             RecoveryChecker.checkRejected(
                     degraded.history().operations(), Interval.since(startNs), load.result());
@@ -155,13 +159,21 @@ final class TopicFaults {
                     degraded.name() + " to accept writes",
                     () ->
                             degraded.history().operations().stream()
-                                    .anyMatch(each -> each.outcome() == Outcome.OK));
+                                    .anyMatch(each ->
+                                            each.outcome() == Outcome.OK
+                                                    && each.startNs() > startNs));
             writers.stopAndJoin();
         } finally {
             writers.stop();
         }
         degraded.checkReadable(load.result());
         degraded.delete();
+    }
+
+    private static Interval rest(FaultContext context) {
+        long startNs = System.nanoTime();
+        context.rest(DEGRADED_S);
+        return Interval.since(startNs);
     }
 
     private static void post(RecordedTopic topic, String client, boolean isKeyed, Clients clients) {

@@ -288,11 +288,7 @@ final class LeaderAppends {
         if (state.hasEnoughInSync()) {
             return batch;
         }
-        var tooFew =
-                new Rejected(
-                        Rejection.NOT_ENOUGH_REPLICAS,
-                        "%s has %d in-sync replicas, but min.insync.replicas is %d"
-                                .formatted(id, state.isr().size(), state.neededInSync()));
+        Rejected tooFew = tooFew(Rejection.NOT_ENOUGH_REPLICAS, state);
         List<PendingAppend> admitted = new ArrayList<>(batch.size());
         for (PendingAppend append : batch) {
             if (append.acks() == Acks.ALL) {
@@ -304,6 +300,24 @@ final class LeaderAppends {
             }
         }
         return admitted;
+    }
+
+    private Rejected tooFew(Rejection reason, LeaderState state) {
+        return new Rejected(
+                reason,
+                "%s has %d in-sync replicas, but min.insync.replicas is %d"
+                        .formatted(id, state.isr().size(), state.neededInSync()));
+    }
+
+    /**
+     * Below the minimum, a transaction's request does not wait for its timeout: it would hold up
+     * the transaction's other partitions, and a retry is recognized as a duplicate.
+     */
+    void onIsrChanged(LeaderState state) {
+        if (!state.hasEnoughInSync()) {
+            onAllReplicas.failTransactional(
+                    tooFew(Rejection.NOT_ENOUGH_REPLICAS_AFTER_APPEND, state));
+        }
     }
 
     private void count(

@@ -189,6 +189,7 @@ final class Leadership implements LeaderAppends.Lead {
     /** Other replicas or settings in the same epoch. */
     void onChanged(LeaderState state, PartitionImage image, int minInSyncReplicas) {
         isr.onChanged(state, image, minInSyncReplicas);
+        appends.onIsrChanged(state);
         checkDeletions(state);
     }
 

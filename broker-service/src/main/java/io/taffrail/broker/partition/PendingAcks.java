@@ -47,6 +47,19 @@ final class PendingAcks {
         });
     }
 
+    /** Rejects the batches and markers of transactions; they stay in the log. */
+    void failTransactional(Rejected reason) {
+        waiting.removeIf(entry -> {
+            PendingAppend append = entry.append();
+            boolean isTransactional =
+                    append.transaction() != null || append.request().origin().isMarker();
+            if (isTransactional) {
+                append.answer().accept(new Refused(reason));
+            }
+            return isTransactional;
+        });
+    }
+
     void forEachDeadline(LongConsumer action) {
         waiting.forEach(entry -> action.accept(entry.append().deadlineNs()));
     }

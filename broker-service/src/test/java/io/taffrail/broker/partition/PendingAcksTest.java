@@ -58,6 +58,19 @@ class PendingAcksTest {
         assertThat(acks.isEmpty()).isTrue();
     }
 
+    @Test
+    void belowTheMinimumOnlyTransactionsStopWaiting() {
+        add(0, 4, 100);
+        var marker = new AppendRequest(ByteBuffer.allocate(0), AppendOrigin.NEXT_EPOCH_MARKER);
+        acks.add(new PendingAppend(marker, Acks.ALL, 100, () -> {}, answers::add), appended(5, 5));
+        var reason = new Rejected(Rejection.NOT_ENOUGH_REPLICAS_AFTER_APPEND, "too few");
+
+        acks.failTransactional(reason);
+        acks.onReached(6);
+
+        assertThat(answers).containsExactly(new Refused(reason), appended(0, 4));
+    }
+
     private void add(long first, long last, long deadlineNs) {
         var request = new AppendRequest(ByteBuffer.allocate(0), AppendOrigin.CLIENT);
         acks.add(

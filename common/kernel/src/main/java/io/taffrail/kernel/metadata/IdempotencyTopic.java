@@ -3,7 +3,7 @@ package io.taffrail.kernel.metadata;
 /**
  * The topic in which gateways keep the idempotency keys of HTTP requests, each with where its
  * records are. One gateway at a time writes to a partition of it, under the partition's
- * transactional id.
+ * transactional id or one of its spares.
  */
 public final class IdempotencyTopic {
 

@@ -82,6 +82,9 @@ public record RulesLevels(short min, short max) {
     /** From this level on, the queue workers of gateways have share sessions. */
     public static final short WORKER_SESSIONS = 7;
 
+    /** From this level on, the owner of idempotency keys can use spare transactional ids. */
+    public static final short SPARE_KEY_IDS = 7;
+
     public boolean include(short level) {
         return level >= min && level <= max;
     }

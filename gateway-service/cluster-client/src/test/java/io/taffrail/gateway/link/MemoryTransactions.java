@@ -77,6 +77,10 @@ public final class MemoryTransactions implements Transactions {
         return done(Answer.of(producer.identity));
     }
 
+    public synchronized void timeOutAll() {
+        producers.keySet().stream().sorted().forEach(this::timeOut);
+    }
+
     /** The coordinator gives a transaction up that takes too long. */
     public synchronized void timeOut(String transactionalId) {
         Producer producer = producers.get(transactionalId);

@@ -115,7 +115,11 @@ public final class Dashboard {
         this.transactions =
                 new TransactionLookup(
                         sources.transactions(), sources.reader(), partitionsMax, clock);
-        this.hanging = new HangingTransactions(sources.transactions(), clock);
+        this.hanging =
+                new HangingTransactions(
+                        sources.transactions(),
+                        partition -> tally().isUnwritable(partition),
+                        clock);
         this.partitionsMax = partitionsMax;
         this.topics = new TopicLookup(sources.reader(), sources.brokers(), brokers, partitionsMax);
     }

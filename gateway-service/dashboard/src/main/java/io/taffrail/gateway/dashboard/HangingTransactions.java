@@ -5,10 +5,12 @@ import io.taffrail.gateway.dashboard.Finding.Page;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionDirectory;
+import io.taffrail.gateway.link.TransactionDirectory.Description;
 import io.taffrail.gateway.link.TransactionDirectory.Listed;
 import io.taffrail.gateway.link.TransactionDirectory.Open;
 import io.taffrail.gateway.link.TransactionDirectory.Wanted;
 import io.taffrail.kernel.runtime.Clock;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -16,34 +18,44 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds transactions that are open in a partition and unknown to every coordinator (KIP-664), for
  * the health report. The leaders are queried before and after the coordinators, so that a
- * transaction that begins or ends in between is not reported.
+ * transaction that begins or ends in between is not reported. Also finds those that are decided,
+ * but cannot end.
  */
 final class HangingTransactions {
 
     private static final long AGE_MS_MAX = 5_000;
 
+    private static final Wanted ENDING =
+            new Wanted(List.of("PrepareCommit", "PrepareAbort"), List.of(), -1, "");
+
     private record Candidate(TopicPartition partition, Open open) {}
 
     private final TransactionDirectory directory;
+    private final Predicate<TopicPartition> isUnwritable;
     private final Clock clock;
     private volatile List<Finding> last = List.of();
+    private volatile List<Finding> blocked = List.of();
     private @Nullable CompletableFuture<?> search;
     private long searchedMs;
 
-    HangingTransactions(TransactionDirectory directory, Clock clock) {
+    HangingTransactions(
+            TransactionDirectory directory, Predicate<TopicPartition> isUnwritable, Clock clock) {
+        this.isUnwritable = isUnwritable;
         this.directory = directory;
         this.clock = clock;
     }
 
     /** The result of the last search that the coordinators responded to. */
     List<Finding> last() {
-        return last;
+        return Stream.concat(last.stream(), blocked.stream()).toList();
     }
 
     /** Completes when {@link #last} is recent, or after a short wait for a slow node. */
@@ -51,10 +63,62 @@ final class HangingTransactions {
         long nowMs = clock.nowMs();
         if (search == null || (search.isDone() && nowMs - searchedMs > AGE_MS_MAX)) {
             searchedMs = nowMs;
-            search = idleIn(partitions.get()).thenCompose(this::confirm);
+            search =
+                    CompletableFuture.allOf(
+                            idleIn(partitions.get()).thenCompose(this::confirm), findBlocked());
         }
         return search.handle((_, _) -> true)
                 .completeOnTimeout(false, Dashboard.CONTROLLER_MS_MAX, TimeUnit.MILLISECONDS);
+    }
+
+    private CompletableFuture<Void> findBlocked() {
+        return directory
+                .list(ENDING)
+                .thenCompose(response ->
+                        response instanceof Answer.Given<List<Listed>>(var ending)
+                                ? directory
+                                        .describe(ending.stream().map(Listed::id).toList())
+                                        .thenAccept(all -> blocked = blockedAmong(all.values()))
+                                : CompletableFuture.completedFuture(null));
+    }
+
+    /** One finding, which names the oldest. */
+    private List<Finding> blockedAmong(Collection<Answer<Description>> responses) {
+        List<Description> found = new ArrayList<>();
+        for (Answer<Description> response : responses) {
+            if (response instanceof Answer.Given<Description>(var each)
+                    && ENDING.states().contains(each.state())
+                    && each.partitions().stream().anyMatch(isUnwritable)) {
+                found.add(each);
+            }
+        }
+        return found.stream()
+                .min(Comparator.comparingLong(Description::startMs))
+                .map(oldest -> List.of(blockedFinding(oldest, found.size() - 1)))
+                .orElse(List.of());
+    }
+
+    private Finding blockedFinding(Description oldest, int others) {
+        TopicPartition partition =
+                oldest.partitions().stream()
+                        .filter(isUnwritable)
+                        .findFirst()
+                        .orElse(oldest.partitions().getFirst());
+        String what =
+                "transaction of %s%s cannot end while %s is unavailable"
+                        .formatted(
+                                oldest.id(),
+                                others == 0 ? "" : " (and " + others + " more)",
+                                partition);
+        return Finding.of(
+                Harm.TRANSACTION_HANGS,
+                "transactions/blocked",
+                "a " + what,
+                "A " + what,
+                oldest.startMs(),
+                "Its transactional id cannot begin another transaction.",
+                "Start the brokers of that partition. The transaction then ends by itself.",
+                Page.of("topic", partition.topic()));
     }
 
     private CompletableFuture<Set<Candidate>> idleIn(Collection<TopicPartition> partitions) {

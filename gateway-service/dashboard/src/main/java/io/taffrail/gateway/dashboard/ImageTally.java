@@ -1,5 +1,6 @@
 package io.taffrail.gateway.dashboard;
 
+import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
@@ -67,6 +68,21 @@ record ImageTally(
         return troubled.getOrDefault(topic, Trouble.NONE);
     }
 
+    /** Whether the partition is offline or below {@code min.insync.replicas}. */
+    boolean isUnwritable(TopicPartition id) {
+        PartitionImage partition = image.partition(id.topic(), id.partition());
+        return partition != null
+                && (!partition.hasLeader()
+                        || isBelowMinimum(
+                                EffectiveConfigs.ofCluster(image), id.topic(), partition));
+    }
+
+    private static boolean isBelowMinimum(
+            EffectiveConfigs configs, String topic, PartitionImage partition) {
+        int min = configs.topicInt(topic, TopicConfigs.MIN_INSYNC_REPLICAS);
+        return partition.isr().size() < partition.neededInSync(min);
+    }
+
     private static final class Walk {
 
         final EffectiveConfigs configs;
@@ -121,7 +137,7 @@ record ImageTally(
                     partition.replicas().stream()
                             .filter(id -> !partition.isr().contains(id))
                             .toList();
-            boolean isBelowMinimum = isBelowMinimum(topic, partition);
+            boolean isBelowMinimum = isBelowMinimum(configs, topic.name(), partition);
             underMinIsr += isBelowMinimum ? 1 : 0;
             if (!partition.hasLeader()) {
                 return;
@@ -130,11 +146,6 @@ record ImageTally(
             if (isBelowMinimum) {
                 belowMinimum.add(topic.name(), partition.partition(), lacking);
             }
-        }
-
-        private boolean isBelowMinimum(TopicImage topic, PartitionImage partition) {
-            int min = configs.topicInt(topic.name(), TopicConfigs.MIN_INSYNC_REPLICAS);
-            return partition.isr().size() < partition.neededInSync(min);
         }
     }
 }

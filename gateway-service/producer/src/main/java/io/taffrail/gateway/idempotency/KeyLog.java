@@ -24,6 +24,7 @@ final class KeyLog {
     private static final int ENTRY_FETCH_BYTES = 1024;
 
     private final PartitionReader reader;
+    private final LogFollower uncommitted;
     private final TopicPartition partition;
     private final LogFollower log;
     private boolean isPositioned;
@@ -37,22 +38,38 @@ final class KeyLog {
     KeyLog(PartitionReader reader, Loop loop, TopicPartition partition) {
         this.reader = reader.of(Isolation.COMMITTED);
         this.log = new LogFollower(this.reader, loop, partition);
+        this.uncommitted = new LogFollower(reader.of(Isolation.UNCOMMITTED), loop, partition);
         this.partition = partition;
     }
 
+    /** Finds the high watermark, which may lie beyond an open transaction. */
+    void findEnd(LongConsumer onFound) {
+        uncommitted.findOffset(PartitionReader.LATEST, onFound);
+    }
+
+    /** Every committed entry before this offset is known. */
+    long position() {
+        return log.position();
+    }
+
+    /** The caller knows the entries before that offset. */
+    void skipTo(long offset) {
+        log.seek(Math.max(offset, log.position()));
+    }
+
     /**
-     * Reads from where the last time ended to the present end, and again what cannot be read yet.
+     * Reads from the position to that offset. Waits for open transactions, and retries failures.
      *
      * @param sinceMs older entries need not be read
      */
-    void readOn(long sinceMs, OnKey onKey, Runnable onEnd) {
+    void readTo(long end, long sinceMs, OnKey onKey, Runnable onEnd) {
         if (!isPositioned) {
             firstSince(
                     sinceMs,
                     first -> {
                         log.seek(first);
                         isPositioned = true;
-                        readOn(sinceMs, onKey, onEnd);
+                        readTo(end, sinceMs, onKey, onEnd);
                     });
             return;
         }
@@ -69,10 +86,10 @@ final class KeyLog {
                     @Override
                     public void onOutOfRange() {
                         isPositioned = false;
-                        readOn(sinceMs, onKey, onEnd);
+                        readTo(end, sinceMs, onKey, onEnd);
                     }
                 };
-        log.findOffset(PartitionReader.LATEST, end -> log.readTo(end, listener, onEnd));
+        log.readTo(end, listener, onEnd);
     }
 
     /** The first offset whose entry is not older than that time. */
@@ -118,5 +135,6 @@ final class KeyLog {
 
     void close() {
         log.close();
+        uncommitted.close();
     }
 }

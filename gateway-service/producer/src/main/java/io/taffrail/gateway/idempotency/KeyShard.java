@@ -25,23 +25,29 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of one partition, while this gateway has it. The records of a request and its key are
- * written in one transaction. Another gateway that believes to have the partition too is refused by
- * the brokers or has this one refused: only one has the identity of the transactional id. Whoever
- * gets it first reads what was committed before. Lives on the loop.
+ * written in one transaction. It commits only when every earlier entry of the partition is known,
+ * and none has one of its keys. Of two gateways that write the same key, the later one therefore
+ * aborts, whichever transactional ids they use. Lives on the loop.
  */
 final class KeyShard implements CommitSteps<KeyShard.Write> {
 
     /** Clients repeat a request soon, so no lack of memory makes a key go before that. */
     private static final long ALWAYS_KEPT_MS = 3_600_000;
 
+    /** Each partition that fails during a transaction blocks one id until it is available again. */
+    private static final int SPARE_IDS = 7;
+
     private final TransactionPorts ports;
     private final TopicPartition partition;
     private final LongSupplier retentionMs;
+    private final BooleanSupplier mayUseSpares;
     private final KeyLog log;
     private final KeyMemory memory;
     private final KeyTable table;
@@ -53,6 +59,9 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
 
     /** Whether the log has keys that did not fit, so that no key is known to be unused. */
     private boolean isIncomplete;
+
+    /** Where the next entries begin if no other producer writes to the partition. */
+    private long expectedOffset;
 
     private boolean isClosed;
 
@@ -85,11 +94,13 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
             TransactionPorts ports,
             TopicPartition partition,
             LongSupplier retentionMs,
+            BooleanSupplier mayUseSpares,
             KeyLog log,
             KeyMemory memory) {
         this.ports = ports;
         this.partition = partition;
         this.retentionMs = retentionMs;
+        this.mayUseSpares = mayUseSpares;
         this.log = log;
         this.memory = memory;
         this.table = new KeyTable(memory);
@@ -231,9 +242,42 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
 
     @Override
     public void begun(Runnable ready) {
+        log.findEnd(end ->
+                readTo(
+                        end,
+                        () -> {
+                            expectedOffset = log.position();
+                            ready.run();
+                        }));
+    }
+
+    private void readTo(long end, Runnable onEnd) {
         log.firstSince(
                 keptSinceMs(),
-                kept -> log.readOn(sinceMs(), (key, offset) -> load(key, offset, kept), ready));
+                kept ->
+                        log.readTo(
+                                end, sinceMs(), (key, offset) -> load(key, offset, kept), onEnd));
+    }
+
+    @Override
+    public int spareIds() {
+        return mayUseSpares.getAsBoolean() ? SPARE_IDS : 0;
+    }
+
+    @Override
+    public void confirm(List<Write> group, PartitionRecords last, Consumer<Boolean> mayCommit) {
+        if (isClosed || !last.isContiguous()) {
+            mayCommit.accept(false);
+        } else if (last.firstOffset() == expectedOffset) {
+            mayCommit.accept(areUnused(group));
+        } else {
+            readTo(last.firstOffset(), () -> mayCommit.accept(areUnused(group)));
+        }
+    }
+
+    private boolean areUnused(List<Write> group) {
+        return !isIncomplete
+                && group.stream().allMatch(write -> table.offset(write.key) == KeyIndex.NONE);
     }
 
     private void load(KeyHash key, long offset, long keptFrom) {
@@ -309,6 +353,9 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
         if (!isClosed) {
             Objects.requireNonNull(last)
                     .forEach((write, _, offset, _) -> table.put(group.get(write).key, offset));
+            log.skipTo(last.firstOffset() + group.size());
+            // The commit marker precedes the next transaction of the same id.
+            expectedOffset = last.firstOffset() + group.size() + 1;
         }
         for (int i = 0; i < group.size(); i++) {
             Write write = group.get(i);

@@ -9,6 +9,7 @@ import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.CoordinatorShards;
 import io.taffrail.protocol.wire.KeyedOutcome;
@@ -33,6 +34,9 @@ public final class KeyShards {
     private final LongSupplier retentionMs;
     private final KeyMemory memory;
     private final Map<Integer, KeyShard> shards = new HashMap<>();
+
+    /** Gateways of earlier releases rely on the main transactional id to fence their peers. */
+    private boolean mayUseSpares;
 
     /**
      * @param nodeId of this gateway
@@ -67,6 +71,7 @@ public final class KeyShards {
     }
 
     private void take(MetadataImage image) {
+        mayUseSpares = image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.SPARE_KEY_IDS;
         TopicImage topic = image.topic(IdempotencyTopic.NAME);
         int partitions = topic == null ? 0 : topic.partitions().size();
         shards.entrySet()
@@ -88,7 +93,7 @@ public final class KeyShards {
     private KeyShard open(Integer number) {
         var partition = new TopicPartition(IdempotencyTopic.NAME, number);
         var log = new KeyLog(reader, ports.loop(), partition);
-        return new KeyShard(ports, partition, retentionMs, log, memory);
+        return new KeyShard(ports, partition, retentionMs, () -> mayUseSpares, log, memory);
     }
 
     /** Any thread. The same write may be sent again after any refusal. */

@@ -4,6 +4,7 @@ import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,11 +14,14 @@ import org.jspecify.annotations.Nullable;
 public interface CommitSteps<W extends WaitingWrite> {
 
     /**
-     * An identity was begun anew: all transactions before are committed or aborted.
+     * An identity was begun anew: the earlier transactions of its id are committed or aborted.
      *
      * @param ready to be run when writes may go on
      */
     void begun(Runnable ready);
+
+    /** How many more ids each transactional id has, for the time that it is blocked. */
+    int spareIds();
 
     /**
      * Whether a write that comes to its turn is still to be carried out. One that is not has
@@ -35,6 +39,13 @@ public interface CommitSteps<W extends WaitingWrite> {
      * @return what is to be written beside them in the same transaction, or null
      */
     @Nullable PartitionRecords last(List<W> group, List<Places> places, ProducerIdentity producer);
+
+    /**
+     * The last records are written.
+     *
+     * @param mayCommit receives false to run the writes again; so does the lack of a result
+     */
+    void confirm(List<W> group, PartitionRecords last, Consumer<Boolean> mayCommit);
 
     /**
      * @param last what {@link #last} gave

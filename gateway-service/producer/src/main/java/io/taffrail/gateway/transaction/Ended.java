@@ -15,6 +15,8 @@ record Ended(Result result, @Nullable ProducerIdentity next, @Nullable Trouble t
         COMMITTED,
         /** Nothing of it is or will be committed. */
         ABORTED,
+        /** As ABORTED, but an unavailable partition blocks its transactional id. */
+        BLOCKED,
         /** It was asked to commit, and the answer is missing. */
         UNKNOWN
     }

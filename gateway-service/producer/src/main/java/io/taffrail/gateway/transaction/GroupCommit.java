@@ -8,6 +8,7 @@ import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,12 @@ public final class GroupCommit<W extends WaitingWrite> {
 
     /** How long those who had the last answers may take to send their next writes. */
     private static final int RETURN_MS = 2;
+
+    /**
+     * How soon the main id is tried again. A successor initializes only that one, so an open
+     * transaction of a spare lasts until its timeout.
+     */
+    private static final int SPARE_MS = 10_000;
 
     private final TransactionPorts ports;
     private final CommitSteps<W> steps;
@@ -36,17 +43,26 @@ public final class GroupCommit<W extends WaitingWrite> {
     private boolean isAwake;
     private boolean isOver;
 
-    /** A transactional id. */
+    /** A transactional id, and the spare that replaces it while it is blocked. */
     private static final class Producer {
-        final String id;
+        final String mainId;
+
+        /** 0 for the main id. */
+        int spare;
+
+        long begunNs;
         boolean isBusy;
         boolean hasFailedToBegin;
         @Nullable ProducerIdentity identity;
         int lastWrites;
         long lastEndNs;
 
-        Producer(String id) {
-            this.id = id;
+        Producer(String mainId) {
+            this.mainId = mainId;
+        }
+
+        String id() {
+            return spare == 0 ? mainId : mainId + "-spare-" + spare;
         }
 
         boolean isReady() {
@@ -211,7 +227,7 @@ public final class GroupCommit<W extends WaitingWrite> {
         }
         producer.isBusy = true;
         ports.transactions()
-                .begin(producer.id, ports.limits().transactionTimeoutMs())
+                .begin(producer.id(), ports.limits().transactionTimeoutMs())
                 .thenAccept(answer -> ports.loop().execute(() -> onBegun(producer, answer)));
     }
 
@@ -220,6 +236,7 @@ public final class GroupCommit<W extends WaitingWrite> {
         switch (answer) {
             case Answer.Given<ProducerIdentity>(ProducerIdentity identity) -> {
                 producer.identity = identity;
+                producer.begunNs = ports.clock().nanoTime();
                 steps.begun(() -> {
                     producer.isBusy = false;
                     goOn();
@@ -228,12 +245,19 @@ public final class GroupCommit<W extends WaitingWrite> {
             case Answer.Refused<ProducerIdentity>(Rejected why) -> {
                 producer.isBusy = false;
                 obstacle = why;
+                if (why.reason() == Rejection.CONCURRENT_TRANSACTIONS) {
+                    useNextId(producer);
+                }
                 if (Trouble.kind(why.reason()) == Kind.FINAL) {
                     line.takeAll().forEach(write -> steps.refused(write, why));
                 }
                 wakeLater();
             }
         }
+    }
+
+    private void useNextId(Producer producer) {
+        producer.spare = (producer.spare + 1) % (1 + steps.spareIds());
     }
 
     private void run(Producer producer, ProducerIdentity identity, List<W> group) {
@@ -244,12 +268,12 @@ public final class GroupCommit<W extends WaitingWrite> {
                         identity,
                         ports.batchBytesMax());
         var run = new Running(producer, identity, group, work);
-        new TransactionRun(ports, producer.id, identity, work, run::last, run::onEnd)
+        new TransactionRun(ports, producer.id(), identity, work, run, run::onEnd)
                 .start(steps.lastPartition());
     }
 
     /** A transaction and those who wait for it. */
-    private final class Running {
+    private final class Running implements TransactionRun.Last {
         private final Producer producer;
         private final ProducerIdentity identity;
         private final List<W> group;
@@ -265,10 +289,16 @@ public final class GroupCommit<W extends WaitingWrite> {
             this.work = work;
         }
 
-        @Nullable PartitionRecords last() {
+        @Override
+        public @Nullable PartitionRecords records() {
             places = work.places();
             last = steps.last(group, places, identity);
             return last;
+        }
+
+        @Override
+        public void confirm(Consumer<Boolean> mayCommit) {
+            steps.confirm(group, Objects.requireNonNull(last), mayCommit);
         }
 
         void onEnd(Ended ended) {
@@ -281,8 +311,16 @@ public final class GroupCommit<W extends WaitingWrite> {
                 case COMMITTED -> {
                     ports.onCommitted().accept(ports.clock().nanoTime() - startNs);
                     steps.committed(group, places, last);
+                    long returnNs = producer.begunNs + SPARE_MS * TransactionPorts.NS_PER_MS;
+                    if (producer.spare > 0 && ports.isOver(returnNs)) {
+                        producer.spare = 0;
+                        producer.identity = null;
+                    }
                 }
-                case ABORTED -> {
+                case ABORTED, BLOCKED -> {
+                    if (ended.result() == Ended.Result.BLOCKED) {
+                        useNextId(producer);
+                    }
                     Trouble met = Objects.requireNonNull(trouble);
                     line.settle(group, met)
                             .forEach(write -> steps.refused(write, met.of(write.write())));

@@ -106,6 +106,17 @@ public final class PartitionRecords {
         batches.get(batch).logAppendTimeMs = at.logAppendTimeMs();
     }
 
+    /** Of the first record, once it is written. */
+    public long firstOffset() {
+        return batches.getFirst().baseOffset;
+    }
+
+    /** Whether the log has nothing between the records, once they are written. */
+    public boolean isContiguous() {
+        Batch last = batches.getLast();
+        return last.baseOffset - firstOffset() == last.firstRecord;
+    }
+
     /** Shows all records, once they are written. */
     public void forEach(Visitor visitor) {
         for (int i = 0; i < batches.size(); i++) {

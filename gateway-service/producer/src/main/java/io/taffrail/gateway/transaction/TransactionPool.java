@@ -8,6 +8,7 @@ import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +72,16 @@ public final class TransactionPool {
         @Override
         public void begun(Runnable ready) {
             ready.run();
+        }
+
+        @Override
+        public int spareIds() {
+            return 0;
+        }
+
+        @Override
+        public void confirm(List<Write> group, PartitionRecords last, Consumer<Boolean> mayCommit) {
+            mayCommit.accept(true);
         }
 
         @Override

@@ -32,24 +32,32 @@ final class TransactionRun {
     private final String id;
     private final ProducerIdentity producer;
     private final GatheredWrites work;
-    private final Supplier<@Nullable PartitionRecords> last;
+    private final Last last;
     private final Consumer<Ended> onEnd;
     private final long patientUntilNs;
 
     private int unanswered;
     private boolean isLastSent;
+    private boolean isDecided;
     private boolean isOver;
     private @Nullable Trouble trouble;
 
-    /**
-     * @param last what is written when all else is, since it tells where that is; null for nothing
-     */
+    /** What is written after all other records, because it contains their positions. */
+    interface Last {
+
+        /** Null for nothing. */
+        @Nullable PartitionRecords records();
+
+        /** See {@link CommitSteps#confirm}. */
+        void confirm(Consumer<Boolean> mayCommit);
+    }
+
     TransactionRun(
             TransactionPorts ports,
             String id,
             ProducerIdentity producer,
             GatheredWrites work,
-            Supplier<@Nullable PartitionRecords> last,
+            Last last,
             Consumer<Ended> onEnd) {
         this.ports = ports;
         this.id = id;
@@ -140,7 +148,7 @@ final class TransactionRun {
         if (trouble != null) {
             abort(trouble);
         } else if (isLastSent) {
-            commit();
+            confirm();
         } else {
             sendLast();
         }
@@ -148,13 +156,36 @@ final class TransactionRun {
 
     private void sendLast() {
         isLastSent = true;
-        PartitionRecords part = last.get();
+        PartitionRecords part = last.records();
         if (part == null) {
             commit();
         } else {
             part.finish();
             unanswered = 1;
             send(part, 0);
+        }
+    }
+
+    private void confirm() {
+        last.confirm(this::decide);
+        if (!isDecided) {
+            ports.loop().schedule(ports.limits().requestTimeoutMs(), () -> decide(false));
+        }
+    }
+
+    private void decide(boolean mayCommit) {
+        if (isDecided) {
+            return;
+        }
+        isDecided = true;
+        if (mayCommit) {
+            commit();
+        } else {
+            abort(
+                    Trouble.ofAll(
+                            new Rejected(
+                                    Rejection.TRANSACTION_ABORTABLE,
+                                    "another gateway may have written the same idempotency key: retry")));
         }
     }
 
@@ -182,11 +213,29 @@ final class TransactionRun {
             end(new Ended(Result.ABORTED, null, why));
             return;
         }
+        if (isBlockedBy(why)) {
+            // The response would wait for a marker that cannot be written.
+            long untilNs = ports.inMs(ports.limits().deliveryTimeoutMs());
+            ask(
+                    () -> ports.transactions().end(id, producer, false),
+                    untilNs,
+                    _ -> {},
+                    (_, _) -> {});
+            end(new Ended(Result.BLOCKED, null, why));
+            return;
+        }
         ask(
                 () -> ports.transactions().end(id, producer, false),
                 patientUntilNs,
                 next -> end(new Ended(Result.ABORTED, next, why)),
                 (_, _) -> end(new Ended(Result.ABORTED, null, why)));
+    }
+
+    private boolean isBlockedBy(Trouble met) {
+        TopicPartition partition = met.partition();
+        return partition != null
+                && (met.why().reason() == Rejection.NOT_ENOUGH_REPLICAS_AFTER_APPEND
+                        || ports.isUnwritable().test(partition));
     }
 
     private <T> void ask(

@@ -27,6 +27,7 @@ class ExactlyOnceTest {
     private static final int SHARDS = 3;
     private static final int CLIENTS = 120;
     private static final int PATIENCE_MS = 4_000;
+    private static final int TRANSACTION_TIMEOUT_MS = 7_000;
 
     /** Sends one record under one key until it is told where the record is. */
     private static final class Client {
@@ -93,6 +94,9 @@ class ExactlyOnceTest {
     void eachRecordIsWrittenOnceAndWhereItsClientsWereTold(long seed) {
         var random = new Random(seed);
         try (var gateways = new Gateways(random, 0.1)) {
+            if (seed % 2 == 0) {
+                gateways.allowSpares();
+            }
             for (int i = 0; i < GATEWAYS; i++) {
                 gateways.start(FIRST + i);
             }
@@ -100,6 +104,7 @@ class ExactlyOnceTest {
                 gateways.assign(shard, FIRST + shard);
             }
             var loop = gateways.time.new SteppedLoop();
+            timeOutLater(gateways, loop);
             List<Client> clients = new ArrayList<>();
             for (int i = 0; i < CLIENTS; i++) {
                 var client = new Client("k" + i, gateways, loop, random);
@@ -127,6 +132,16 @@ class ExactlyOnceTest {
                                         .containsExactly(record.offset(), record.offset()));
             }
         }
+    }
+
+    /** A killed gateway may leave the transaction of a spare id open. */
+    private static void timeOutLater(Gateways gateways, VirtualTime.SteppedLoop loop) {
+        loop.schedule(
+                TRANSACTION_TIMEOUT_MS,
+                () -> {
+                    gateways.transactions.timeOutAll();
+                    timeOutLater(gateways, loop);
+                });
     }
 
     private static void disturb(Gateways gateways, Random random) {

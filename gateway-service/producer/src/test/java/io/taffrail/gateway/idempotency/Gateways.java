@@ -68,6 +68,10 @@ final class Gateways implements AutoCloseable {
         final VirtualTime.SteppedLoop loop = time.new SteppedLoop();
         final KeyShards shards;
         final IdempotentWrites writes;
+
+        /** Whether it no longer learns of changes. */
+        boolean isCutOff;
+
         private MetadataImage known = cluster.image();
 
         private Gateway(int id) {
@@ -92,7 +96,7 @@ final class Gateways implements AutoCloseable {
         }
 
         private void learn(MetadataImage image) {
-            if (image.appliedIndex() >= known.appliedIndex()) {
+            if (!isCutOff && image.appliedIndex() >= known.appliedIndex()) {
                 known = image;
                 shards.follow(image);
             }
@@ -138,6 +142,10 @@ final class Gateways implements AutoCloseable {
                     });
             return answer;
         };
+    }
+
+    void allowSpares() {
+        cluster.apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.SPARE_KEY_IDS));
     }
 
     Gateway start(int id) {

@@ -325,4 +325,58 @@ class IdempotentWritesTest {
         assertThat(gateways.cluster.endOffset(new TopicPartition(IdempotencyTopic.NAME, 0)))
                 .isNotNegative();
     }
+
+    @Test
+    void aBlockedTransactionalIdDoesNotStopItsKeys() {
+        gateways.allowSpares();
+        for (int partition = 0; partition < IdempotencyTopic.PARTITIONS; partition++) {
+            gateways.network.block(IdempotencyTopic.transactionalId(partition));
+        }
+        Gateways.Gateway gateway = gateways.start(FIRST);
+
+        for (int i = 0; i < 20; i++) {
+            assertThat(written(write(gateway, "k" + i, "x")).isRepeated()).isFalse();
+            assertThat(written(write(gateway, "k" + i, "x")).isRepeated()).isTrue();
+        }
+    }
+
+    @Test
+    void sparesAreNotUsedWhileEarlierReleasesMayRun() {
+        for (int partition = 0; partition < IdempotencyTopic.PARTITIONS; partition++) {
+            gateways.network.block(IdempotencyTopic.transactionalId(partition));
+        }
+
+        assertThat(refusal(write(gateways.start(FIRST), "a", "x")).reason())
+                .isEqualTo(Rejection.CONCURRENT_TRANSACTIONS);
+    }
+
+    @Test
+    void twoOwnersWithDifferentTransactionalIdsWriteAKeyOnce() {
+        gateways.allowSpares();
+        Gateways.Gateway former = gateways.start(FIRST);
+        for (int i = 0; i < 20; i++) {
+            written(write(former, "before" + i, "x"));
+        }
+        former.isCutOff = true;
+        for (int partition = 0; partition < IdempotencyTopic.PARTITIONS; partition++) {
+            gateways.network.block(IdempotencyTopic.transactionalId(partition));
+        }
+        Gateways.Gateway present = gateways.start(FIRST + 1);
+        for (int shard = 0; shard < 3; shard++) {
+            gateways.assign(shard, FIRST + 1);
+        }
+        gateways.time.runUntil(() -> present.image() == gateways.cluster.image());
+        for (int i = 0; i < 20; i++) {
+            written(write(present, "after" + i, "x"));
+        }
+
+        Written first = written(write(former, "a", "x"));
+        Written second = written(write(present, "a", "x"));
+
+        assertThat(second.isRepeated()).isTrue();
+        assertThat(second.places().offset(0)).isEqualTo(first.places().offset(0));
+        assertThat(gateways.transactions.committed(Gateways.ORDERS))
+                .filteredOn(record -> record.key().equals("a"))
+                .hasSize(1);
+    }
 }

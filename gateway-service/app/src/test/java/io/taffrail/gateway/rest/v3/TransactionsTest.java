@@ -8,6 +8,10 @@ import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionDirectory.Description;
 import io.taffrail.gateway.link.TransactionalLog;
+import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
+import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.TopicImage;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -159,6 +163,31 @@ class TransactionsTest {
         Awaitility.await()
                 .atMost(Duration.ofSeconds(20))
                 .untilAsserted(() -> assertThat(health()).doesNotContain("hanging"));
+    }
+
+    @Test
+    void theHealthReportNamesATransactionThatCannotEnd() throws Exception {
+        gateway.cluster().addTopic("stopped", 1);
+        TopicImage topic = gateway.cluster().image().topic("stopped");
+        gateway.cluster()
+                .apply(
+                        new PartitionChanged(
+                                topic.id(),
+                                topic.partition(0)
+                                        .withLeader(PartitionImage.NO_LEADER, List.of(), List.of()),
+                                ChangeReason.COORDINATOR_CHANGED));
+        List<TopicPartition> missing = List.of(new TopicPartition("stopped", 0));
+        var directory = gateway.cluster().transactionDirectory();
+        directory.add(new Description("late", "PrepareAbort", 51, 0, 60_000, 1_000, missing));
+        try {
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(20))
+                    .untilAsserted(() ->
+                            assertThat(health())
+                                    .contains("transaction of late cannot end while stopped-0"));
+        } finally {
+            gateway.cluster().deleteTopic("stopped").join();
+        }
     }
 
     private static String health() throws Exception {

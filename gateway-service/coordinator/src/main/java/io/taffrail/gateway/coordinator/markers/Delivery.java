@@ -16,6 +16,7 @@ final class Delivery {
     private final MarkersDue due;
     private final Set<TopicPartition> missing;
     private final long sinceNs;
+    private boolean isReported;
 
     Delivery(int shard, int coordinatorEpoch, MarkersDue due, long sinceNs) {
         this.shard = shard;
@@ -39,6 +40,13 @@ final class Delivery {
 
     long sinceNs() {
         return sinceNs;
+    }
+
+    /** True at the first call only. */
+    boolean report() {
+        boolean isFirst = !isReported;
+        isReported = true;
+        return isFirst;
     }
 
     /** Those that have no marker yet, as far as is known. */

@@ -34,6 +34,9 @@ public final class MarkerDelivery implements ShardOutbox {
     /** For so long a topic that this gateway does not know may be one that it has yet to learn. */
     private static final long UNKNOWN_NS = 5_000_000_000L;
 
+    /** Longer than a leader election. */
+    private static final long OVERDUE_NS = 10_000_000_000L;
+
     private final ShardPorts ports;
     private final TransactionMarkers markers;
     private final Completion completion;
@@ -131,6 +134,12 @@ public final class MarkerDelivery implements ShardOutbox {
 
     private void routeLater(Delivery delivery, List<TopicPartition> partitions) {
         if (!partitions.isEmpty()) {
+            if (ports.clock().nanoTime() - delivery.sinceNs() > OVERDUE_NS && delivery.report()) {
+                LOG.warn(
+                        "the transaction of {} cannot end, because its marker cannot be written to {}: restore the leaders and in-sync replicas of those partitions",
+                        delivery.due().transactionalId(),
+                        delivery.missing());
+            }
             ports.loop().schedule(RETRY_MS, () -> route(delivery, partitions));
         }
     }
