@@ -63,6 +63,9 @@ final class LeaderAppends {
         /** The follower that writes must wait for, or -1. */
         int slowFollower(boolean hasBacklog);
 
+        /** See {@link LeaderState#setOutrunning}. */
+        void setOutrunning(boolean isOutrunning);
+
         boolean recompresses();
 
         /** Acknowledges the appends that are durable, if this broker still leads. */
@@ -141,7 +144,9 @@ final class LeaderAppends {
     }
 
     private void respondWhenCaughtUp() {
-        if (lead.slowFollower(backlog.isLarge()) >= 0) {
+        boolean isOutrunning = lead.slowFollower(backlog.isLarge()) >= 0;
+        lead.setOutrunning(isOutrunning);
+        if (isOutrunning) {
             loop.schedule(PACE_CHECK_MS, this::respondWhenCaughtUp);
         } else {
             followerWait.end();

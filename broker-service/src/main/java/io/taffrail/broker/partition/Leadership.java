@@ -118,6 +118,13 @@ final class Leadership implements LeaderAppends.Lead {
     }
 
     @Override
+    public void setOutrunning(boolean isOutrunning) {
+        if (owner.role() instanceof Leader leader) {
+            leader.state().setOutrunning(isOutrunning);
+        }
+    }
+
+    @Override
     public void acknowledge() {
         if (owner.role() instanceof Leader leader && owner.log() instanceof PartitionLog log) {
             onDurable(leader.state(), log);

@@ -22,6 +22,9 @@ public final class LeaderState {
     /** Appends wait from this fraction of the lag that removes a follower from the ISR. */
     private static final int PACE_DIVISOR = 10;
 
+    /** How much longer a follower may lag while the leader cannot make appends wait. */
+    private static final int OUTRUN_FACTOR = 3;
+
     private final int localId;
     private final int leaderEpoch;
     private final long epochStartOffset;
@@ -38,6 +41,7 @@ public final class LeaderState {
     private long startOffset;
     private long startMovedMs;
     private long refusedUntilMs = Long.MIN_VALUE;
+    private boolean isOutrunning;
 
     /**
      * @param endOffset where the leader's log ends at the beginning of its epoch
@@ -272,6 +276,14 @@ public final class LeaderState {
         return -1;
     }
 
+    /**
+     * Whether appends are written although they should wait for a follower. The lag is then caused
+     * by the leader, so a follower that keeps copying has longer to catch up.
+     */
+    public void setOutrunning(boolean isOutrunning) {
+        this.isOutrunning = isOutrunning;
+    }
+
     private boolean isToBeInSync(int id, long nowMs) {
         FollowerProgress follower = followers.get(id);
         if (follower == null) {
@@ -279,8 +291,14 @@ public final class LeaderState {
         }
         boolean hasStart = follower.durableStartOffset() >= startOffset;
         if (isr.decided().contains(id)) {
-            return follower.isInStep(endOffset, nowMs, lagMaxMs.getAsLong())
-                    && (hasStart || nowMs - startMovedMs <= lagMaxMs.getAsLong());
+            long limitMs = lagMaxMs.getAsLong();
+            boolean isOutrun = isOutrunning && follower.isCopying(endOffset, nowMs, limitMs / 2);
+            long allowedMs =
+                    isOutrun
+                            ? OUTRUN_FACTOR * Math.min(limitMs, Long.MAX_VALUE / OUTRUN_FACTOR)
+                            : limitMs;
+            return follower.isInStep(endOffset, nowMs, allowedMs)
+                    && (hasStart || nowMs - startMovedMs <= limitMs);
         }
         long has = follower.durableEndOffset();
         return hasStart

@@ -49,6 +49,42 @@ class LeaderStateTest {
     }
 
     @Test
+    void aFollowerThatTheLeaderOutrunsHasThreeTimesAsLong() {
+        var state = outrun();
+
+        copySlowly(state, 30);
+        assertThat(state.propose(NODE_EPOCH, nowMs)).isNull();
+
+        copySlowly(state, 1);
+        assertThat(state.propose(NODE_EPOCH, nowMs).members()).containsOnlyKeys(LEADER);
+    }
+
+    @Test
+    void anOutrunFollowerThatStopsFetchingHasTheUsualTime() {
+        var state = outrun();
+
+        nowMs += LAG_MAX_MS + 1;
+
+        assertThat(state.propose(NODE_EPOCH, nowMs).members()).containsOnlyKeys(LEADER);
+    }
+
+    private LeaderState outrun() {
+        var state = leader(BOTH, BOTH, 1);
+        fetch(state, FOLLOWER, 0);
+        state.onAppended(1_000, nowMs);
+        fetch(state, FOLLOWER, 0);
+        state.setOutrunning(true);
+        return state;
+    }
+
+    private void copySlowly(LeaderState state, int fetches) {
+        for (int i = 0; i < fetches; i++) {
+            nowMs += LAG_MAX_MS / 10;
+            fetch(state, FOLLOWER, state.lags(nowMs).get(FOLLOWER).endOffset() + 1);
+        }
+    }
+
+    @Test
     void aReplicaThatIsFarBehindHoldsNothingBack() {
         var state = leader(BOTH, ALONE, 1);
         state.onAppended(10, nowMs);
