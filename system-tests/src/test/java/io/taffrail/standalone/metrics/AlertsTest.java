@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -76,8 +77,13 @@ class AlertsTest {
                     .all()
                     .get();
             awaitStatuses("group_lag", "audit", "firing");
+            // Without a delay, a broker is also down between its registration and its readiness.
+            await().atMost(WAIT).until(() -> statuses("broker_down", "2").size() % 2 == 0);
+            String[] down =
+                    Stream.concat(statuses("broker_down", "2").stream(), Stream.of("firing"))
+                            .toArray(String[]::new);
             services.stopLast();
-            awaitStatuses("broker_down", "2", "firing");
+            awaitStatuses("broker_down", "2", down);
 
             services.stopLast();
             gateway = services.gateway(SETTINGS).httpAddresses().getLast();
@@ -93,7 +99,7 @@ class AlertsTest {
                     "/topics/jobs/queues/mailers/ack",
                     "{\"receipts\":[" + job.at("/records/0/receipt") + "]}");
             awaitStatuses("queue_lag", "mailers", "firing", "resolved");
-            awaitStatuses("broker_down", "2", "firing");
+            awaitStatuses("broker_down", "2", down);
             // Its partition is offline, so its lag is unknown.
             awaitStatuses("group_lag", "audit", "firing");
         }
@@ -102,20 +108,18 @@ class AlertsTest {
     private void awaitStatuses(String type, String subject, String... statuses) {
         await().atMost(WAIT)
                 .untilAsserted(() ->
-                        assertThat(
-                                        call("GET", "/topics/alerts/records?from=earliest", "")
-                                                .path("records")
-                                                .valueStream()
-                                                .map(record -> record.get("value"))
-                                                .filter(alert ->
-                                                        alert.path("type").asString().equals(type))
-                                                .filter(alert ->
-                                                        alert.path("subject")
-                                                                .asString()
-                                                                .equals(subject))
-                                                .map(alert -> alert.get("status").asString()))
-                                .as(type)
-                                .containsExactly(statuses));
+                        assertThat(statuses(type, subject)).as(type).containsExactly(statuses));
+    }
+
+    private List<String> statuses(String type, String subject) throws Exception {
+        return call("GET", "/topics/alerts/records?from=earliest", "")
+                .path("records")
+                .valueStream()
+                .map(record -> record.get("value"))
+                .filter(alert -> alert.path("type").asString().equals(type))
+                .filter(alert -> alert.path("subject").asString().equals(subject))
+                .map(alert -> alert.get("status").asString())
+                .toList();
     }
 
     private JsonNode call(String method, String path, String body) throws Exception {
