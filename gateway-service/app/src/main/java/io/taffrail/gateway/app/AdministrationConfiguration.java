@@ -39,7 +39,6 @@ import io.taffrail.gateway.rest.v3.QuotasController;
 import io.taffrail.gateway.rest.v3.ReassignmentsController;
 import io.taffrail.gateway.rest.v3.RebalanceController;
 import io.taffrail.gateway.rest.v3.RecordDeletionController;
-import io.taffrail.gateway.rest.v3.RecordsController;
 import io.taffrail.gateway.rest.v3.RequestReader;
 import io.taffrail.gateway.rest.v3.StrayLogsController;
 import io.taffrail.gateway.rest.v3.TopicConfigsController;
@@ -91,7 +90,6 @@ import org.springframework.web.servlet.handler.MappedInterceptor;
     QuotasController.class,
     ReassignmentsController.class,
     RecordDeletionController.class,
-    RecordsController.class,
     StrayLogsController.class,
     TopicConfigsController.class,
     TopicDefinitionsController.class,

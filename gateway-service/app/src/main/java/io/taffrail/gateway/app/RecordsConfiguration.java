@@ -29,9 +29,10 @@ import io.taffrail.gateway.rest.KeyedSender;
 import io.taffrail.gateway.rest.PeerClient;
 import io.taffrail.gateway.rest.TopicsServlet;
 import io.taffrail.gateway.rest.WebhookEndpoint;
+import io.taffrail.gateway.rest.WritePipeline;
 import io.taffrail.gateway.rest.v2.ConsumersServlet;
 import io.taffrail.gateway.rest.v3.Cluster;
-import io.taffrail.gateway.rest.v3.RecordSender;
+import io.taffrail.gateway.rest.v3.RecordsController;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.SharedFetches;
 import io.taffrail.gateway.stream.Subscriptions;
@@ -132,24 +133,28 @@ class RecordsConfiguration {
     record RecordsIn(Counter counter) {}
 
     @Bean
-    RecordSender recordSender(
-            Cluster cluster,
+    WritePipeline writePipeline(
             TopicDirectory topics,
-            DoorSchemas schemas,
             BatchingProducer producer,
-            BodyReader bodies,
+            Admission admission,
+            TransactionPool transactions,
             KeyedSender keyed,
-            RecordsIn recordsIn,
-            GatewayTime time) {
-        return new RecordSender(
-                cluster,
+            BodyReader bodies,
+            RecordsIn recordsIn) {
+        return new WritePipeline(
                 topics,
-                schemas.known(),
                 producer,
-                time.clock(),
-                bodies,
+                admission,
+                transactions,
                 keyed,
+                bodies,
                 recordsIn.counter()::increment);
+    }
+
+    @Bean
+    RecordsController recordsController(
+            Cluster cluster, WritePipeline pipeline, DoorSchemas schemas, GatewayTime time) {
+        return new RecordsController(cluster, pipeline, schemas.known(), time.clock());
     }
 
     @Bean(destroyMethod = "")
@@ -250,8 +255,7 @@ class RecordsConfiguration {
     @Bean
     SocketUpgrades socketUpgrades(
             GatewayConfig config,
-            TopicDirectory topics,
-            BatchingProducer producer,
+            WritePipeline pipeline,
             Admission admission,
             TransactionPool transactions,
             Subscriptions subscriptions,
@@ -268,8 +272,7 @@ class RecordsConfiguration {
                         .register(meters);
         return new SocketUpgrades(
                 new SocketServices(
-                        topics,
-                        producer,
+                        pipeline,
                         admission,
                         transactions,
                         subscriptions,
@@ -290,7 +293,7 @@ class RecordsConfiguration {
 
     @Bean
     ServletRegistrationBean<TopicsServlet> topicsServlet(
-            TopicDirectory topics,
+            WritePipeline pipeline,
             BatchingProducer producer,
             ConditionalProducer conditional,
             Subscriptions subscriptions,
@@ -301,14 +304,12 @@ class RecordsConfiguration {
             WebhookEndpoint webhooks,
             SocketUpgrades upgrades,
             HttpStreams streams,
-            BodyReader bodies,
-            KeyedSender keyed,
             RecordsIn recordsIn,
             GatewayTime time,
             MeterRegistry meters) {
         var servlet =
                 new TopicsServlet(
-                        topics,
+                        pipeline,
                         producer,
                         conditional,
                         subscriptions,
@@ -320,8 +321,6 @@ class RecordsConfiguration {
                         upgrades,
                         streams,
                         time.clock(),
-                        bodies,
-                        keyed,
                         recordsIn.counter()::increment,
                         meters);
         return new ServletRegistrationBean<>(servlet, "/topics", "/topics/*");

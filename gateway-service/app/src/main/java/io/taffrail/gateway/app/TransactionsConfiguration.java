@@ -5,7 +5,6 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.taffrail.gateway.app.RecordsConfiguration.RecordsIn;
-import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.idempotency.IdempotentWrites;
 import io.taffrail.gateway.idempotency.KeyShards;
 import io.taffrail.gateway.link.ClusterAdmin;
@@ -17,6 +16,7 @@ import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.rest.KeyedSender;
 import io.taffrail.gateway.rest.TransactionsServlet;
+import io.taffrail.gateway.rest.WritePipeline;
 import io.taffrail.gateway.transaction.Admission;
 import io.taffrail.gateway.transaction.TransactionLimits;
 import io.taffrail.gateway.transaction.TransactionPool;
@@ -132,7 +132,6 @@ class TransactionsConfiguration {
             GatewayConfig config,
             ClusterMetadata metadata,
             ClusterAdmin admin,
-            Admission admission,
             TransactionPorts ports,
             KeyShards own,
             KeyedWrites others,
@@ -145,26 +144,13 @@ class TransactionsConfiguration {
                                 "Requests replayed because their idempotency key was already used")
                         .register(meters);
         var writes = new IdempotentWrites(ports, metadata, admin, own, others, config.nodeId());
-        return new KeyedSender(
-                topics, admission, writes, recordsIn.counter()::increment, repeated::increment);
+        return new KeyedSender(topics, writes, recordsIn.counter()::increment, repeated::increment);
     }
 
     @Bean
     ServletRegistrationBean<TransactionsServlet> transactionsServlet(
-            Admission admission,
-            TransactionPool transactions,
-            KeyedSender keyed,
-            BodyReader bodies,
-            RecordsIn recordsIn,
-            GatewayTime time) {
-        var servlet =
-                new TransactionsServlet(
-                        admission,
-                        transactions,
-                        keyed,
-                        bodies,
-                        recordsIn.counter()::increment,
-                        time.clock());
-        return new ServletRegistrationBean<>(servlet, "/transactions");
+            WritePipeline pipeline, GatewayTime time) {
+        return new ServletRegistrationBean<>(
+                new TransactionsServlet(pipeline, time.clock()), "/transactions");
     }
 }

@@ -19,9 +19,6 @@ public final class AwaitedDeliveries implements Deliveries {
     private final AtomicInteger left;
     private final CountDownLatch told = new CountDownLatch(1);
 
-    /** Of records that were told one by one, or null. */
-    private long @Nullable [] timestampsMs;
-
     private volatile long logAppendTimeMs = -1;
 
     public AwaitedDeliveries(int count) {
@@ -45,19 +42,6 @@ public final class AwaitedDeliveries implements Deliveries {
             logAppendTimeMs = appendTimeMs;
         }
         tell(count);
-    }
-
-    /** The same for one record, whose time in the log is known. */
-    public void delivered(int tag, int partition, long offset, long timestampMs) {
-        long[] times = timestampsMs;
-        if (times == null) {
-            times = new long[offsets.length];
-            timestampsMs = times;
-        }
-        times[tag] = timestampMs;
-        partitions[tag] = partition;
-        offsets[tag] = offset;
-        tell(1);
     }
 
     @Override
@@ -111,10 +95,6 @@ public final class AwaitedDeliveries implements Deliveries {
      * @param sent the record with that number
      */
     public long timestampMs(int record, NewRecord sent) {
-        long[] times = timestampsMs;
-        if (times != null) {
-            return times[record];
-        }
         return logAppendTimeMs >= 0 ? logAppendTimeMs : sent.timestampMs();
     }
 

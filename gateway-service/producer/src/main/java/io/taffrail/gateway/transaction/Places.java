@@ -1,6 +1,5 @@
 package io.taffrail.gateway.transaction;
 
-import io.taffrail.gateway.produce.AwaitedDeliveries;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
 import java.nio.ByteBuffer;
@@ -38,13 +37,6 @@ public final class Places {
 
     public long timestampMs(int record) {
         return timestampsMs[record];
-    }
-
-    /** The same for who waits for deliveries. */
-    public void tell(AwaitedDeliveries deliveries) {
-        for (int i = 0; i < offsets.length; i++) {
-            deliveries.delivered(i, partitions[i], offsets[i], timestampsMs[i]);
-        }
     }
 
     /**

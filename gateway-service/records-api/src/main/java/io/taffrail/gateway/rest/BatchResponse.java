@@ -13,12 +13,10 @@ import java.util.Set;
 final class BatchResponse {
     private BatchResponse() {}
 
-    static void send(
-            HttpCall call, Outcomes outcomes, Acks acks, boolean isAsync, Set<String> warnings)
-            throws IOException {
+    static void send(HttpCall call, Outcomes outcomes, Set<String> warnings) throws IOException {
         try (outcomes) {
-            int okStatus = acks == Acks.NONE ? 202 : 200;
-            if (isAsync && outcomes.refusedCount() == 0) {
+            int okStatus = ProduceRequest.acks(call) == Acks.NONE ? 202 : 200;
+            if (ProduceRequest.isAsync(call) && outcomes.refusedCount() == 0) {
                 call.empty(call.flag("async") ? 204 : 202);
             } else if (outcomes.refusedCount() == 0
                     && "minimal".equals(call.preference("return"))) {
@@ -52,7 +50,7 @@ final class BatchResponse {
                 out.ascii("\"error\":");
                 Problem.of(refusal).appendError(out);
             } else {
-                ProduceEndpoint.place(out, partition, offset, timestampMs, time);
+                RecordPosition.append(out, partition, offset, timestampMs, time);
             }
             out.raw((byte) '}');
             answer.sendIfFull();

@@ -179,7 +179,13 @@ final class CsvRows {
             if (cell == null) {
                 return request.key();
             }
-            return keyFormat.isNumber() && target.keys() == null
+            if (target.keys() != null) {
+                return cell;
+            }
+            if (keyFormat == DataFormat.BASE64) {
+                return ProduceRequest.base64Key("the key", new String(cell, UTF_8));
+            }
+            return keyFormat.isNumber()
                     ? ProduceRequest.numericKey(new String(cell, UTF_8), keyFormat)
                     : cell;
         }

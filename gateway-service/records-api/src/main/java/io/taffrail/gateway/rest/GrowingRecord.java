@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The memory for a record of a stream that has not come whole yet. It is asked for when a record is
  * long; those of most streams never are.
  */
-public final class GrowingRecord implements Growth, AutoCloseable {
+final class GrowingRecord implements Growth, AutoCloseable {
 
     /** The old array is there until it is copied into the new one. */
     private static final int COPIES = 2;
@@ -21,7 +21,7 @@ public final class GrowingRecord implements Growth, AutoCloseable {
     private final MemoryBudget budget;
     private @Nullable ReservedMemory taken;
 
-    public GrowingRecord(RequestMemory memory) {
+    GrowingRecord(RequestMemory memory) {
         this.budget = memory.held();
     }
 

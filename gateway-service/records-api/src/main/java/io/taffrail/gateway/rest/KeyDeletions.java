@@ -3,9 +3,7 @@ package io.taffrail.gateway.rest;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.NewRecord;
-import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.table.RecordTag;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
@@ -21,12 +19,8 @@ final class KeyDeletions {
 
     /** A plan requires the topic to exist, because a dry run must not create it. */
     static Plan ofTombstone(
-            HttpCall call,
-            TopicDirectory topics,
-            BatchingProducer producer,
-            String topicName,
-            NewRecord tombstone) {
-        TopicImage topic = ReadEndpoint.orProblem(topics.find(topicName, call.caller()));
+            HttpCall call, WritePipeline pipeline, String topicName, NewRecord tombstone) {
+        TopicImage topic = ReadEndpoint.orProblem(pipeline.topics().find(topicName, call.caller()));
         byte[] key = Objects.requireNonNull(tombstone.key());
         Rejected objection = call.caller().objectionToKey(key);
         if (objection != null) {
@@ -44,7 +38,7 @@ final class KeyDeletions {
                                             + tombstone.partition()
                                             + ".")));
         }
-        ReadEndpoint.orProblem(ReadEndpoint.orProblem(producer.form(topic)).encode(tombstone));
+        ReadEndpoint.orProblem(ReadEndpoint.orProblem(pipeline.form(topic)).encode(tombstone));
         return Plan.of(
                 "write_tombstone",
                 "topic_name",

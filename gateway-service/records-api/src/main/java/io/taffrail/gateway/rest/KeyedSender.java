@@ -7,12 +7,8 @@ import io.taffrail.gateway.idempotency.IdempotencyKey;
 import io.taffrail.gateway.idempotency.IdempotentWrites;
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.link.Answer;
-import io.taffrail.gateway.produce.AwaitedDeliveries;
-import io.taffrail.gateway.produce.NewRecord;
-import io.taffrail.gateway.produce.RecordForm;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.rest.RequestKey.Hashes;
-import io.taffrail.gateway.transaction.Admission;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.Places;
 import io.taffrail.gateway.transaction.TopicRecord;
@@ -41,7 +37,6 @@ public final class KeyedSender {
     private static final Set<Integer> MAY_HAVE_BEEN_VALID = Set.of(400, 404, 413, 422);
 
     private final TopicDirectory topics;
-    private final Admission admission;
     private final IdempotentWrites writes;
     private final IntConsumer recordsIn;
     private final Runnable onRepeated;
@@ -52,60 +47,35 @@ public final class KeyedSender {
      */
     public KeyedSender(
             TopicDirectory topics,
-            Admission admission,
             IdempotentWrites writes,
             IntConsumer recordsIn,
             Runnable onRepeated) {
         this.topics = topics;
-        this.admission = admission;
         this.writes = writes;
         this.recordsIn = recordsIn;
         this.onRepeated = onRepeated;
     }
 
     /**
-     * Sends records to a topic that was found for the caller, and waits until they are committed.
+     * Writes to one topic, and waits for the commit.
      *
      * @param key that has taken the body
-     * @param found the topic before the upload, during which it may have been recreated
-     * @param records may throw a {@link ProblemException}, which a retry does not get
      */
-    public Places send(
-            HttpCall call, RequestKey key, TopicImage found, Supplier<List<NewRecord>> records) {
-        TopicImage topic = ReadEndpoint.orProblem(topics.refresh(found));
-        return send(
-                call,
-                () -> key.finish(call.caller(), topic),
-                () -> admission.admit(call.caller(), topic, records.get()));
-    }
-
-    AwaitedDeliveries send(
-            HttpCall call, RequestKey key, TopicImage topic, List<NewRecord> records) {
-        Places places = send(call, key, topic, () -> records);
-        var deliveries = new AwaitedDeliveries(places.count());
-        places.tell(deliveries);
-        return deliveries;
-    }
-
-    /** The same for records that are encoded in another form than the topic's present one. */
     Places send(
             HttpCall call,
             RequestKey key,
             TopicImage topic,
-            RecordForm form,
-            Supplier<List<NewRecord>> records) {
-        return send(
-                call,
-                () -> key.finish(call.caller(), topic),
-                () -> admission.admit(call.caller(), topic, form, records.get()));
+            Supplier<Answer<AtomicWrite>> validation) {
+        return send(call, () -> key.finish(call.caller(), topic), validation);
     }
 
     /** The same for a transaction. */
-    Places send(HttpCall call, RequestKey key, AtomicWrite asked) {
-        return send(
-                call,
-                () -> key.finish(call.caller(), topicIds(asked)),
-                () -> admission.admit(call.caller(), asked));
+    Places send(
+            HttpCall call,
+            RequestKey key,
+            AtomicWrite requested,
+            Supplier<Answer<AtomicWrite>> validation) {
+        return send(call, () -> key.finish(call.caller(), topicIds(requested)), validation);
     }
 
     private List<String> topicIds(AtomicWrite write) {

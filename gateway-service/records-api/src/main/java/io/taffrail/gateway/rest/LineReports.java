@@ -11,9 +11,14 @@ final class LineReports implements ReportFormat {
     private final IsoTime time = new IsoTime();
 
     @Override
+    public String mediaType() {
+        return "application/x-ndjson";
+    }
+
+    @Override
     public void delivered(JsonBytes out, int place, int partition, long offset, long timestampMs) {
         out.raw((byte) '{');
-        ProduceEndpoint.place(out, partition, offset, timestampMs, time);
+        RecordPosition.append(out, partition, offset, timestampMs, time);
         out.ascii("}\n");
     }
 

@@ -3,6 +3,7 @@ package io.taffrail.gateway.rest;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.json.JsonScanner;
 import io.taffrail.gateway.memory.HeldBytes;
@@ -61,7 +62,11 @@ final class NdjsonLines {
             throw new ProblemException(
                     Problem.badRequest("mode=record does not apply to CloudEvents: omit it"));
         }
-        String option = ProduceRequest.of(call).anyOption();
+        DataFormat keyFormat = SubscribeQuery.format(call, "key_format");
+        String option =
+                keyFormat == DataFormat.BASE64 || keyFormat.isNumber()
+                        ? "key_format"
+                        : ProduceRequest.of(call).anyOption();
         if (option != null) {
             throw new ProblemException(
                     Problem.badRequest(

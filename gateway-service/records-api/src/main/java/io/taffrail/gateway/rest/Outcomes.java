@@ -4,6 +4,7 @@ import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.produce.AwaitedDeliveries;
 import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.transaction.Places;
 import io.taffrail.kernel.fault.Rejected;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The outcomes of the records of a body, in their order. Consecutive records with the same outcome
  * share an entry, so a million records of one partition take only a few.
  */
-final class Outcomes implements AutoCloseable {
+public final class Outcomes implements AutoCloseable {
 
     /** Partition, or the refusal's number below 0; how many; first offset; timestamp. */
     private static final int ENTRY_BYTES = 4 + 4 + 8 + 8;
@@ -38,7 +39,7 @@ final class Outcomes implements AutoCloseable {
 
     /** Receives the outcomes one after the other. */
     @FunctionalInterface
-    interface Visitor {
+    public interface Visitor {
 
         /**
          * @param index the record's number, from 0
@@ -63,6 +64,12 @@ final class Outcomes implements AutoCloseable {
                 long timestamp = deliveries.timestampMs(i, records.get(i));
                 add(deliveries.partition(i), deliveries.offset(i), timestamp);
             }
+        }
+    }
+
+    void add(Places places) {
+        for (int i = 0; i < places.count(); i++) {
+            add(places.partition(i), places.offset(i), places.timestampMs(i));
         }
     }
 
@@ -126,7 +133,7 @@ final class Outcomes implements AutoCloseable {
     }
 
     /** After the last one was added. */
-    void forEach(Visitor visitor) throws IOException {
+    public void forEach(Visitor visitor) throws IOException {
         store();
         int index = 0;
         for (long at = 0; at < entries.size(); at += ENTRY_BYTES) {

@@ -6,13 +6,10 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.json.IsoTime;
-import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.origin.ClientAddress;
-import io.taffrail.gateway.produce.AwaitedDeliveries;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordForm;
@@ -20,13 +17,11 @@ import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
-import java.util.List;
 import java.util.Set;
-import java.util.function.IntConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,37 +39,18 @@ final class ProduceEndpoint {
                     "application/jsonl",
                     NdjsonLines.SEQUENCE);
 
+    private final WritePipeline pipeline;
     private final TopicDirectory topics;
-    private final BatchingProducer producer;
-    private final Clock clock;
     private final BodyReader bodies;
-    private final BatchSender batches;
-    private final KeyedSender keyed;
-    private final IntConsumer recordsIn;
-    private final LineStream lineStream;
     private final KnownSchemas schemas;
+    private final Clock clock;
 
-    /**
-     * @param recordsIn counts the records that were taken
-     */
-    ProduceEndpoint(
-            TopicDirectory topics,
-            BatchingProducer producer,
-            Clock clock,
-            BodyReader bodies,
-            BatchSender batches,
-            KeyedSender keyed,
-            IntConsumer recordsIn,
-            KnownSchemas schemas) {
+    ProduceEndpoint(WritePipeline pipeline, KnownSchemas schemas, Clock clock) {
+        this.pipeline = pipeline;
+        this.topics = pipeline.topics();
+        this.bodies = pipeline.bodies();
         this.schemas = schemas;
-        this.topics = topics;
-        this.producer = producer;
         this.clock = clock;
-        this.bodies = bodies;
-        this.batches = batches;
-        this.keyed = keyed;
-        this.recordsIn = recordsIn;
-        this.lineStream = new LineStream(topics, producer, clock, bodies, recordsIn);
     }
 
     void post(HttpCall call, String topicName) throws IOException, InterruptedException {
@@ -82,18 +58,20 @@ final class ProduceEndpoint {
         TopicImage topic = topic(call, topicName);
         RequestKey key = key(call);
         if (CsvRows.isRequested(call)) {
-            csv(call, topic, key);
+            var rows = new CsvRows(call, schemas, topicName, topics.recordBytesMax(topicName));
+            BatchResponse.send(call, text(call, topic, key, rows::records), rows.warnings());
         } else if (EventRequest.isBatch(call)) {
-            events(call, topic, key);
+            BatchResponse.send(call, events(call, topic, key), Set.of());
         } else if (EventRequest.isEvent(call)) {
+            boolean isText = EventRequest.isStructured(call);
             try (Body body =
-                    EventRequest.isStructured(call)
-                            ? bodies.readText(call.request())
-                            : bodies.read(call.request())) {
+                    isText ? bodies.readText(call.request()) : bodies.read(call.request())) {
                 takeBody(key, body);
-                NewRecord event =
-                        EventRequest.event(call, body.bytes(), clock.nowMs(), isDataAlone(topic));
-                single(call, topic, event, key);
+                single(
+                        call,
+                        topic,
+                        EventRequest.event(call, body.bytes(), clock.nowMs(), isDataAlone(topic)),
+                        key);
             }
         } else if (!hasEnvelopes && !LINES.contains(call.mediaType())) {
             // A retry may have been stored under an earlier size limit.
@@ -104,10 +82,6 @@ final class ProduceEndpoint {
                 takeBody(key, body);
                 single(call, topic, record(call, body.bytes()), key);
             }
-        } else if (key == null
-                && call.request().getContentLengthLong() < 0
-                && RequestedEncoding.of(call, schemas).areAbsent()) {
-            lineStream.run(call, topic);
         } else {
             lines(call, topic, key);
         }
@@ -115,7 +89,7 @@ final class ProduceEndpoint {
 
     /** A schema of values is one of the data, in whatever mode an event comes. */
     private boolean isDataAlone(TopicImage topic) {
-        return producer.form(topic) instanceof Answer.Given<RecordForm>(RecordForm form)
+        return pipeline.form(topic) instanceof Answer.Given<RecordForm>(RecordForm form)
                 && form.values() != null;
     }
 
@@ -173,189 +147,125 @@ final class ProduceEndpoint {
         }
         RequestKey key = key(call);
         PlanRequest.of(call.request())
-                .confirm(() ->
-                        KeyDeletions.ofTombstone(call, topics, producer, topicName, tombstone));
+                .confirm(() -> KeyDeletions.ofTombstone(call, pipeline, topicName, tombstone));
         single(call, topic(call, topicName), tombstone, key);
     }
 
     private TopicImage topic(HttpCall call, String name) {
-        return switch (topics.findOrCreate(name, call.caller())) {
-            case Answer.Given<TopicImage> given -> given.value();
-            case Answer.Refused<TopicImage> refused ->
-                    throw new ProblemException(Problem.of(refused.rejected()));
-        };
+        return ReadEndpoint.orProblem(topics.findOrCreate(name, call.caller()));
     }
 
     private void single(HttpCall call, TopicImage topic, NewRecord given, @Nullable RequestKey key)
             throws IOException, InterruptedException {
-        NewRecord record = RequestedEncoding.of(call, schemas).encode(given);
-        if (key != null) {
-            answerSingle(call, topic.name(), record, keyed.send(call, key, topic, List.of(record)));
-            return;
-        }
-        Acks acks = ProduceRequest.acks(call);
-        if (topics.isCompacted(topic.name())) {
-            KeyedRecords.requireKey(record, topic.name());
-        }
-        var delivery = new AwaitedDeliveries(1);
-        producer.sendOne(
-                call.caller(), topic, record, acks, topics.recordBytesMax(topic.name()), delivery);
-        if (isAsync(call)) {
-            // Immediate refusals are reported; other outcomes are not awaited.
-            Rejected atOnce = delivery.refusal(0);
-            if (atOnce != null) {
-                throw new ProblemException(Problem.of(atOnce));
-            }
-            recordsIn.accept(1);
+        RecordPosition written =
+                pipeline.writeOne(
+                        call,
+                        key,
+                        topic,
+                        () -> requireKey(RequestedEncoding.of(call, schemas).encode(given), topic),
+                        ProduceRequest.acks(call),
+                        !ProduceRequest.isAsync(call));
+        if (written == null || ProduceRequest.isAsync(call)) {
             call.empty(call.flag("async") ? 204 : 202);
             return;
         }
-        delivery.await();
-        Rejected rejected = delivery.refusal(0);
-        if (rejected != null) {
-            throw new ProblemException(Problem.of(rejected));
-        }
-        recordsIn.accept(1);
-        answerSingle(call, topic.name(), record, delivery);
-    }
-
-    private void answerSingle(
-            HttpCall call, String topic, NewRecord record, AwaitedDeliveries delivery)
-            throws IOException {
-        int partition = delivery.partition(0);
-        long offset = delivery.offset(0);
+        boolean hasOffset = written.offset() >= 0;
         if ("minimal".equals(call.preference("return"))) {
-            call.response().setHeader("Kafka-Partition", Integer.toString(partition));
-            if (offset >= 0) {
-                call.response().setHeader("Kafka-Offset", Long.toString(offset));
+            call.response().setHeader("Kafka-Partition", Integer.toString(written.partition()));
+            if (hasOffset) {
+                call.response().setHeader("Kafka-Offset", Long.toString(written.offset()));
             }
-            call.empty(offset < 0 ? 202 : 204);
+            call.empty(hasOffset ? 204 : 202);
             return;
         }
-        if (offset < 0) {
-            // acks=0: it was sent, and its offset is unknown.
-            answerPlace(call, 202, topic, record, delivery);
-            return;
+        if (hasOffset) {
+            String path = "/topics/" + topic.name() + "/partitions/" + written.partition();
+            call.response()
+                    .setHeader(
+                            "Location",
+                            ClientAddress.prefix(call.request())
+                                    + path
+                                    + "/records?offset="
+                                    + written.offset());
         }
-        call.response()
-                .setHeader(
-                        "Location",
-                        ClientAddress.prefix(call.request())
-                                + "/topics/"
-                                + topic
-                                + "/partitions/"
-                                + partition
-                                + "/records?offset="
-                                + offset);
-        answerPlace(call, 201, topic, record, delivery);
+        written.respond(call, topic.name(), hasOffset ? 201 : 202);
     }
 
-    private static void answerPlace(
-            HttpCall call, int status, String topic, NewRecord record, AwaitedDeliveries delivery)
-            throws IOException {
-        var out = new JsonBytes(160);
-        out.ascii("{\"topic\":").string(topic).raw((byte) ',');
-        place(
-                out,
-                delivery.partition(0),
-                delivery.offset(0),
-                delivery.timestampMs(0, record),
-                new IsoTime());
-        out.raw((byte) '}');
-        out.raw((byte) '\n');
-        call.send(status, "application/json", out.array(), out.size());
+    /** Checked while parsing, so that nothing of the body is written. */
+    private NewRecord requireKey(NewRecord record, TopicImage topic) {
+        if (record.key() == null && topics.isCompacted(topic.name())) {
+            throw new ProblemException(
+                    Problem.unprocessable(
+                            "topic "
+                                    + topic.name()
+                                    + " is compacted and the record has no key: add a Kafka-Key header"));
+        }
+        return record;
     }
 
     private void lines(HttpCall call, TopicImage topic, @Nullable RequestKey key)
             throws IOException, InterruptedException {
-        Acks acks = ProduceRequest.acks(call);
-        NdjsonLines.of(call);
-        long nowMs = clock.nowMs();
-        Outcomes outcomes;
-        try (HeldBytes text = bodies.holdText(call.request())) {
-            if (key != null) {
-                key.take(text);
-            }
-            outcomes =
-                    batch(
+        NdjsonLines lines = NdjsonLines.of(call);
+        if (key == null
+                && call.request().getContentLengthLong() < 0
+                && RequestedEncoding.of(call, schemas).areAbsent()) {
+            var parser = new LineStream(lines, bodies.bytesMax(), clock);
+            pipeline.stream(call, topic, ProduceRequest.acks(call), new LineReports(), parser);
+        } else {
+            Outcomes outcomes =
+                    text(
                             call,
                             topic,
-                            acks,
                             key,
-                            () -> new HeldLines(text, NdjsonLines.of(call), nowMs));
+                            (text, nowMs) -> new HeldLines(text, NdjsonLines.of(call), nowMs));
+            BatchResponse.send(call, outcomes, Set.of());
         }
-        BatchResponse.send(call, outcomes, acks, isAsync(call), Set.of());
     }
 
-    private void csv(HttpCall call, TopicImage topic, @Nullable RequestKey key)
+    private Outcomes text(
+            HttpCall call,
+            TopicImage topic,
+            @Nullable RequestKey key,
+            BiFunction<HeldBytes, Long, RecordSource> parser)
             throws IOException, InterruptedException {
-        Acks acks = ProduceRequest.acks(call);
-        var rows = new CsvRows(call, schemas, topic.name(), topics.recordBytesMax(topic.name()));
         long nowMs = clock.nowMs();
-        Outcomes outcomes;
         try (HeldBytes text = bodies.holdText(call.request())) {
             if (key != null) {
                 key.take(text);
             }
-            outcomes = batch(call, topic, acks, key, () -> rows.records(text, nowMs));
+            return batch(call, topic, key, () -> parser.apply(text, nowMs));
         }
-        BatchResponse.send(call, outcomes, acks, isAsync(call), rows.warnings());
     }
 
-    private void events(HttpCall call, TopicImage topic, @Nullable RequestKey key)
+    private Outcomes events(HttpCall call, TopicImage topic, @Nullable RequestKey key)
             throws IOException, InterruptedException {
-        Acks acks = ProduceRequest.acks(call);
         long nowMs = clock.nowMs();
-        Outcomes outcomes;
         try (Body body = bodies.readElements(call.request())) {
             takeBody(key, body);
-            outcomes =
-                    batch(
-                            call,
-                            topic,
-                            acks,
-                            key,
-                            () ->
-                                    EventRequest.batch(
-                                            call, body.bytes(), nowMs, isDataAlone(topic)));
+            return batch(
+                    call,
+                    topic,
+                    key,
+                    () -> EventRequest.batch(call, body.bytes(), nowMs, isDataAlone(topic)));
         }
-        BatchResponse.send(call, outcomes, acks, isAsync(call), Set.of());
     }
 
     private Outcomes batch(
-            HttpCall call,
-            TopicImage topic,
-            Acks acks,
-            @Nullable RequestKey key,
-            Supplier<RecordSource> given)
+            HttpCall call, TopicImage topic, @Nullable RequestKey key, Supplier<RecordSource> given)
             throws InterruptedException {
         Supplier<RecordSource> records =
-                () -> RequestedEncoding.of(call, schemas).encode(given.get());
-        if (key != null) {
-            return batches.sendOnce(call, key, records.get(), () -> topic);
-        }
-        boolean isCompacted = topics.isCompacted(topic.name());
-        return batches.send(
-                call.caller(),
-                () -> isCompacted ? new KeyedRecords(records.get(), topic.name()) : records.get(),
+                () -> {
+                    RecordSource encoded = RequestedEncoding.of(call, schemas).encode(given.get());
+                    return topics.isCompacted(topic.name())
+                            ? encoded.map(1, record -> requireKey(record, topic))
+                            : encoded;
+                };
+        return pipeline.write(
+                call,
+                key,
                 () -> topic,
-                acks,
-                !isAsync(call));
-    }
-
-    /** {@code "partition":..,"offset":..,"timestamp":".."}; no offset when it was not learned. */
-    static void place(JsonBytes out, int partition, long offset, long timestampMs, IsoTime time) {
-        out.ascii("\"partition\":").number(partition);
-        if (offset >= 0) {
-            out.ascii(",\"offset\":").number(offset);
-        }
-        out.ascii(",\"timestamp\":");
-        time.write(out, timestampMs);
-    }
-
-    /** An answer that can be repeated comes after the write. */
-    private static boolean isAsync(HttpCall call) {
-        boolean isWanted = call.flag("async") || call.preference("respond-async") != null;
-        return isWanted && !RequestKey.isIn(call);
+                records,
+                ProduceRequest.acks(call),
+                !ProduceRequest.isAsync(call));
     }
 }

@@ -82,6 +82,12 @@ public record ProduceRequest(
         return acks;
     }
 
+    /** A response that can be repeated comes after the write. */
+    static boolean isAsync(HttpCall call) {
+        boolean isWanted = call.flag("async") || call.preference("respond-async") != null;
+        return isWanted && !RequestKey.isIn(call);
+    }
+
     private static byte @Nullable [] key(HttpCall call) {
         String base64 = call.header("Kafka-Key-Base64");
         if (base64 != null) {
@@ -103,7 +109,7 @@ public record ProduceRequest(
         return header == null ? text.getBytes(StandardCharsets.UTF_8) : utf8OfHeader(header);
     }
 
-    private static byte[] base64Key(String source, String text) {
+    static byte[] base64Key(String source, String text) {
         byte[] key = LenientBase64.decode(text);
         if (key == null) {
             throw new ProblemException(Problem.badRequest(source + " is not base64: " + text));

@@ -1,7 +1,6 @@
 package io.taffrail.gateway.rest;
 
 import io.taffrail.gateway.body.Body;
-import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
@@ -13,7 +12,6 @@ import io.taffrail.gateway.json.JsonObject;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordEnvelope;
-import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
@@ -34,22 +32,13 @@ final class ProxyProduce {
     private static final String JSON_V2 = "application/vnd.kafka.json.v2+json";
     private static final String ANSWER_V2 = "application/vnd.kafka.v2+json";
 
-    private final TopicDirectory topics;
-    private final BodyReader bodies;
-    private final BatchSender batches;
-    private final Clock clock;
+    private final WritePipeline pipeline;
     private final KnownSchemas schemas;
+    private final Clock clock;
 
-    ProxyProduce(
-            TopicDirectory topics,
-            BodyReader bodies,
-            BatchSender batches,
-            Clock clock,
-            KnownSchemas schemas) {
+    ProxyProduce(WritePipeline pipeline, KnownSchemas schemas, Clock clock) {
+        this.pipeline = pipeline;
         this.schemas = schemas;
-        this.topics = topics;
-        this.bodies = bodies;
-        this.batches = batches;
         this.clock = clock;
     }
 
@@ -65,18 +54,16 @@ final class ProxyProduce {
         boolean isAsync = key == null && call.flag("async");
         Outcomes outcomes;
         ProxySchemas ofRecords;
-        try (Body body = bodies.readElements(call.request())) {
+        try (Body body = pipeline.bodies().readElements(call.request())) {
             long nowMs = clock.nowMs();
             Supplier<TopicImage> topic = () -> topic(call, topicName, partition);
             ofRecords = schemas(call, body.bytes(), format, topic);
             var form = new Form(format, ofRecords, partition, nowMs);
             Supplier<RecordSource> records = () -> records(body.bytes(), form, topicName);
-            if (key == null) {
-                outcomes = batches.send(call.caller(), records, topic, Acks.ALL, !isAsync);
-            } else {
+            if (key != null) {
                 key.take(body.bytes());
-                outcomes = batches.sendOnce(call, key, records.get(), topic);
             }
+            outcomes = pipeline.write(call, key, topic, records, Acks.ALL, !isAsync);
         }
         try (outcomes) {
             if (isAsync && outcomes.refusedCount() == 0) {
@@ -101,7 +88,8 @@ final class ProxyProduce {
     }
 
     private TopicImage topic(HttpCall call, String name, int partition) {
-        TopicImage topic = ReadEndpoint.orProblem(topics.findOrCreate(name, call.caller()));
+        TopicImage topic =
+                ReadEndpoint.orProblem(pipeline.topics().findOrCreate(name, call.caller()));
         if (partition >= 0 && topic.partition(partition) == null) {
             throw new ProblemException(ProxyTopics.unknownPartition(topic, partition));
         }

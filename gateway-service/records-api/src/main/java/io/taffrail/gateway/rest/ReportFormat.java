@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ReportFormat {
 
+    String mediaType();
+
     /** A record has taken a place, of {@link ReportWindow#PLACES}; what was there is reported. */
     default void expected(int place, NewRecord record) {}
 

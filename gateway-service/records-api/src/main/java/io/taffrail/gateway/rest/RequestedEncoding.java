@@ -8,7 +8,6 @@ import io.taffrail.gateway.produce.RecordForm;
 import io.taffrail.gateway.schema.DataEncoder;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,24 +58,6 @@ record RequestedEncoding(RecordForm form) {
 
     /** A record that does not match fails the whole request. */
     RecordSource encode(RecordSource records) {
-        if (areAbsent()) {
-            return records;
-        }
-        return new RecordSource() {
-            @Override
-            public boolean hasNext() {
-                return records.hasNext();
-            }
-
-            @Override
-            public long nextHeapBytes() {
-                return 2 * records.nextHeapBytes();
-            }
-
-            @Override
-            public List<NewRecord> next() {
-                return records.next().stream().map(RequestedEncoding.this::encode).toList();
-            }
-        };
+        return areAbsent() ? records : records.map(2, this::encode);
     }
 }

@@ -2,7 +2,6 @@ package io.taffrail.gateway.rest;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.body.Body;
-import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
@@ -53,8 +52,7 @@ final class TableWrites {
     private final TableReader reader;
     private final BatchingProducer producer;
     private final ConditionalProducer conditional;
-    private final KeyedSender keyed;
-    private final BodyReader bodies;
+    private final WritePipeline pipeline;
     private final IntConsumer recordsIn;
     private final Clock clock;
     private final OpenTransactions transactions;
@@ -64,23 +62,20 @@ final class TableWrites {
      * @param recordsIn counts the records that were taken
      */
     TableWrites(
-            TopicDirectory topics,
+            WritePipeline pipeline,
             TableReader reader,
             BatchingProducer producer,
             ConditionalProducer conditional,
-            KeyedSender keyed,
-            BodyReader bodies,
             IntConsumer recordsIn,
             Clock clock,
             OpenTransactions transactions,
             KnownSchemas schemas) {
         this.schemas = schemas;
-        this.topics = topics;
+        this.topics = pipeline.topics();
         this.reader = reader;
         this.producer = producer;
         this.conditional = conditional;
-        this.keyed = keyed;
-        this.bodies = bodies;
+        this.pipeline = pipeline;
         this.recordsIn = recordsIn;
         this.clock = clock;
         this.transactions = transactions;
@@ -88,7 +83,7 @@ final class TableWrites {
 
     void put(HttpCall call, String topic, String key) throws IOException, InterruptedException {
         Supplier<Write> write = begin(call, topic, key);
-        try (Body body = bodies.read(call.request())) {
+        try (Body body = pipeline.bodies().read(call.request())) {
             write.get().run(body.bytes());
         }
     }
@@ -258,13 +253,12 @@ final class TableWrites {
             if (value != null) {
                 once.take(value);
             }
-            Places places = keyed.send(call, once, topic, form.done(), () -> records(value));
+            Places places =
+                    pipeline.writeOnce(call, once, topic, form.done(), () -> records(value));
             // The next read should see it, unless another transaction stays open.
             var partition = new TopicPartition(topic.name(), places.partition(0));
             var _ = transactions.awaitEnd(partition, places.offset(0)).join();
-            var written =
-                    new TableWrite(places.partition(0), places.offset(0), places.timestampMs(0));
-            written.respond(call, topic, 200, value != null);
+            respond(RecordPosition.first(places), 200, value != null);
         }
 
         /** The new record, or all tombstones that delete the key. */
@@ -304,7 +298,7 @@ final class TableWrites {
                         finish(
                                 replaced,
                                 value,
-                                new TableWrite(partition, at.offset(), at.logAppendTimeMs()));
+                                new RecordPosition(partition, at.offset(), at.logAppendTimeMs()));
                 case ConditionalWrite.NotAllowed(var latest) ->
                         throw latest == null && conditions.allowWrite(null)
                                 ? new ProblemException(key.absence(topic.name()))
@@ -380,7 +374,7 @@ final class TableWrites {
                             .encodeValue(ProduceRequest.typed(call, record)));
         }
 
-        private TableWrite write(NewRecord record) throws InterruptedException {
+        private RecordPosition write(NewRecord record) throws InterruptedException {
             var delivery = new AwaitedDeliveries(1);
             producer.sendOne(
                     call.caller(),
@@ -390,23 +384,34 @@ final class TableWrites {
                     Acks.ALL,
                     topics.recordBytesMax(topic.name()),
                     delivery);
-            delivery.await();
-            Rejected rejected = delivery.refusal(0);
-            if (rejected != null) {
-                throw new ProblemException(Problem.of(rejected));
-            }
-            return new TableWrite(
-                    delivery.partition(0), delivery.offset(0), delivery.timestampMs(0, record));
+            return RecordPosition.await(delivery, record);
         }
 
-        private void finish(@Nullable KeyLookup found, byte @Nullable [] value, TableWrite written)
+        private void finish(
+                @Nullable KeyLookup found, byte @Nullable [] value, RecordPosition written)
                 throws IOException, InterruptedException {
             if (value == null && found != null) {
                 writeAll(otherTombstones(found));
             }
             recordsIn.accept(1);
             boolean isNew = value != null && found != null && found.latest() == null;
-            written.respond(call, topic, isNew ? 201 : 200, value != null);
+            respond(written, isNew ? 201 : 200, value != null);
+        }
+
+        private void respond(RecordPosition written, int status, boolean hasValue)
+                throws IOException {
+            if (hasValue && written.offset() >= 0) {
+                var tag = new RecordTag(topic.id(), written.partition(), written.offset());
+                call.response().setHeader("ETag", tag.ofRecord());
+            }
+            if (!"minimal".equals(call.preference("return"))) {
+                written.respond(call, topic.name(), status);
+                return;
+            }
+            if (written.offset() >= 0) {
+                TableEndpoint.place(call, written.partition(), written.offset());
+            }
+            call.empty(204);
         }
     }
 }

@@ -11,7 +11,6 @@ import io.taffrail.gateway.link.ClusterHistory;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.ConditionalProducer;
-import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.queue.QueueWorker;
 import io.taffrail.gateway.schema.KnownSchemas;
@@ -64,7 +63,7 @@ public final class TopicsServlet extends HttpServlet {
     }
 
     public TopicsServlet(
-            TopicDirectory topics,
+            WritePipeline pipeline,
             BatchingProducer producer,
             ConditionalProducer conditional,
             Subscriptions subscriptions,
@@ -76,8 +75,6 @@ public final class TopicsServlet extends HttpServlet {
             SocketDoor sockets,
             HttpStreams streams,
             Clock clock,
-            BodyReader bodies,
-            KeyedSender keyed,
             IntConsumer recordsIn,
             MeterRegistry meters) {
         this.requestTime =
@@ -86,13 +83,11 @@ public final class TopicsServlet extends HttpServlet {
                                 "Duration of HTTP produce requests, from the first byte to the last")
                         .serviceLevelObjectives(Buckets.REQUESTS)
                         .register(meters);
-        var batches = new BatchSender(topics, producer, bodies, keyed, recordsIn);
+        BodyReader bodies = pipeline.bodies();
 
         PartitionReader reader = subscriptions.fetches().reader();
         KnownSchemas schemas = subscriptions.fetches().schemas();
-        this.produce =
-                new ProduceEndpoint(
-                        topics, producer, clock, bodies, batches, keyed, recordsIn, schemas);
+        this.produce = new ProduceEndpoint(pipeline, schemas, clock);
         var searches =
                 new SearchEndpoint(
                         subscriptions,
@@ -112,18 +107,16 @@ public final class TopicsServlet extends HttpServlet {
                         subscriptions, tables, tableReader, bodies.memory(), searches, schemas);
         this.tableWrites =
                 new TableWrites(
-                        topics,
+                        pipeline,
                         tableReader,
                         producer,
                         conditional,
-                        keyed,
-                        bodies,
                         recordsIn,
                         clock,
                         new OpenTransactions(reader, Scheduler.SYSTEM),
                         schemas);
-        this.proxyProduce = new ProxyProduce(topics, bodies, batches, clock, schemas);
-        this.proxyTopics = new ProxyTopics(topics, reader);
+        this.proxyProduce = new ProxyProduce(pipeline, schemas, clock);
+        this.proxyTopics = new ProxyTopics(pipeline.topics(), reader);
         this.queues = new QueueEndpoint(queues, bodies, streams, sockets);
         this.webhooks = webhooks;
         this.sockets = sockets;

@@ -2,17 +2,14 @@ package io.taffrail.gateway.rest;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.body.Body;
-import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.json.JsonObject;
-import io.taffrail.gateway.transaction.Admission;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.Places;
-import io.taffrail.gateway.transaction.TransactionPool;
 import io.taffrail.gateway.transaction.TransactionReader;
 import io.taffrail.gateway.transaction.TransactionResults;
 import io.taffrail.kernel.access.QuotaKey;
@@ -22,7 +19,6 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.function.IntConsumer;
 
 /**
  * {@code POST /transactions}: records of several topics and offsets of groups, written as a whole
@@ -31,28 +27,11 @@ import java.util.function.IntConsumer;
 public final class TransactionsServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    private final transient Admission admission;
-    private final transient TransactionPool transactions;
-    private final transient KeyedSender keyed;
-    private final transient BodyReader bodies;
-    private final transient IntConsumer recordsIn;
+    private final transient WritePipeline pipeline;
     private final transient Clock clock;
 
-    /**
-     * @param recordsIn counts the records that were taken
-     */
-    public TransactionsServlet(
-            Admission admission,
-            TransactionPool transactions,
-            KeyedSender keyed,
-            BodyReader bodies,
-            IntConsumer recordsIn,
-            Clock clock) {
-        this.admission = admission;
-        this.transactions = transactions;
-        this.keyed = keyed;
-        this.bodies = bodies;
-        this.recordsIn = recordsIn;
+    public TransactionsServlet(WritePipeline pipeline, Clock clock) {
+        this.pipeline = pipeline;
         this.clock = clock;
     }
 
@@ -73,18 +52,12 @@ public final class TransactionsServlet extends HttpServlet {
             throw new ProblemException(Problem.of(objection));
         }
         RequestKey key = RequestKey.of(call);
-        try (Body body = bodies.readText(call.request())) {
+        try (Body body = pipeline.bodies().readText(call.request())) {
             AtomicWrite asked = read(body.bytes());
-            Places places;
-            if (key == null) {
-                AtomicWrite write = ReadEndpoint.orProblem(admission.admit(caller, asked));
-                places = ReadEndpoint.orProblem(transactions.write(write).join());
-                caller.uses(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
-                recordsIn.accept(places.count());
-            } else {
+            if (key != null) {
                 key.take(body.bytes());
-                places = keyed.send(call, key, asked);
             }
+            Places places = pipeline.transact(call, key, asked);
             var out = new JsonBytes(64 + 96 * places.count());
             out.raw((byte) '{');
             TransactionResults.append(out, asked.records(), places);

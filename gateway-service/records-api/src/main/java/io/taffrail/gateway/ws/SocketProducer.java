@@ -2,7 +2,6 @@ package io.taffrail.gateway.ws;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.link.Answer;
-import io.taffrail.gateway.produce.AwaitedDeliveries;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.Places;
 import io.taffrail.kernel.access.QuotaKey;
@@ -27,7 +26,7 @@ final class SocketProducer {
     }
 
     void produce(Command.Produce command) {
-        switch (services.topics().findOrCreate(command.topic(), caller)) {
+        switch (services.pipeline().topics().findOrCreate(command.topic(), caller)) {
             case Answer.Refused<TopicImage> refused -> {
                 try {
                     socket.send(ServerFrames.error(command.id(), refused.rejected()));
@@ -36,16 +35,9 @@ final class SocketProducer {
                 }
             }
             case Answer.Given<TopicImage> given -> {
-                var deliveries = new AwaitedDeliveries(command.records().size());
-                services.producer()
-                        .send(
-                                caller,
-                                given.value(),
-                                command.records(),
-                                command.acks(),
-                                services.topics().recordBytesMax(command.topic()),
-                                deliveries,
-                                0);
+                var deliveries =
+                        services.pipeline()
+                                .send(caller, given.value(), command.records(), command.acks());
                 replies().add(command.id(), command.records(), deliveries);
             }
         }

@@ -4,9 +4,8 @@ import io.micrometer.core.instrument.Counter;
 import io.taffrail.gateway.access.TokenSignIn;
 import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.lag.LagWatch;
-import io.taffrail.gateway.produce.BatchingProducer;
-import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.queue.QueueServices;
+import io.taffrail.gateway.rest.WritePipeline;
 import io.taffrail.gateway.stream.Subscriptions;
 import io.taffrail.gateway.transaction.Admission;
 import io.taffrail.gateway.transaction.TransactionPool;
@@ -19,8 +18,7 @@ import io.taffrail.kernel.runtime.Clock;
  * @param dropped counts the records that slow readers skipped
  */
 public record SocketServices(
-        TopicDirectory topics,
-        BatchingProducer producer,
+        WritePipeline pipeline,
         Admission admission,
         TransactionPool transactions,
         Subscriptions subscriptions,

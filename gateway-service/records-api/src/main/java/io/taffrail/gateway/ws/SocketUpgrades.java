@@ -43,7 +43,7 @@ public final class SocketUpgrades implements SocketDoor {
             call.require(Operation.WRITE, ResourceKind.TOPIC, topics);
             Acks acks = acks(call);
             CallerAccess caller = call.caller();
-            boolean isEnvelope = call.flag("envelope");
+            boolean isEnvelope = call.flag("envelope") || "record".equals(call.query("mode"));
             open(
                     call,
                     Handshake.subprotocol(call, List.of(Subprotocol.JSON_V1)),

@@ -5,7 +5,6 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.Utf8;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Answer;
-import io.taffrail.gateway.produce.AwaitedDeliveries;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.RecordEnvelope;
 import io.taffrail.kernel.access.Operation;
@@ -74,19 +73,14 @@ final class TopicProduceSession implements Session {
             refuse(Problem.badRequest(String.valueOf(e.getMessage())));
             return;
         }
-        switch (services.topics().findOrCreate(topic, caller)) {
+        switch (services.pipeline().topics().findOrCreate(topic, caller)) {
             case Answer.Refused<TopicImage> refused -> refuse(Problem.of(refused.rejected()));
             case Answer.Given<TopicImage> given -> {
-                var delivery = new AwaitedDeliveries(1);
-                services.producer()
-                        .sendOne(
-                                caller,
-                                given.value(),
-                                record,
-                                acks,
-                                services.topics().recordBytesMax(topic),
-                                delivery);
-                replies.add("", List.of(record), delivery);
+                List<NewRecord> records = List.of(record);
+                replies.add(
+                        "",
+                        records,
+                        services.pipeline().send(caller, given.value(), records, acks));
             }
         }
     }

@@ -1,6 +1,5 @@
 package io.taffrail.gateway.rest.v3;
 
-import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
@@ -8,16 +7,20 @@ import io.taffrail.gateway.json.JsonArray;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.json.JsonObject;
-import io.taffrail.gateway.produce.AwaitedDeliveries;
+import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.rest.Outcomes;
+import io.taffrail.gateway.rest.RecordSource;
 import io.taffrail.gateway.rest.RequestKey;
 import io.taffrail.gateway.rest.RequestSchemas;
-import io.taffrail.gateway.transaction.Places;
-import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.gateway.rest.WritePipeline;
 import io.taffrail.kernel.metadata.TopicImage;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +33,9 @@ final class RecordBatch {
 
     private static final int ID_CHARS_MAX = 80;
 
-    private final RecordSender sender;
-    private final CallerAccess caller;
-    private final String clusterId;
-    private final TopicImage topic;
     private final RequestSchemas schemas;
+    private final long nowMs;
+    private final List<Entry> entries;
 
     /**
      * @param body null when the record could not be read, for the reason that is given
@@ -42,90 +43,48 @@ final class RecordBatch {
     private record Entry(String id, @Nullable RecordBody body, @Nullable Problem problem) {}
 
     /**
-     * @param caller whose records they are
+     * @throws ProblemException 42208 when the body is not a batch
      */
-    RecordBatch(RecordSender sender, CallerAccess caller, String clusterId, TopicImage topic) {
-        this.sender = sender;
-        this.caller = caller;
-        this.clusterId = clusterId;
-        this.topic = topic;
-        this.schemas = sender.schemas(topic);
+    RecordBatch(byte[] body, RequestSchemas schemas, long nowMs) {
+        this.schemas = schemas;
+        this.nowMs = nowMs;
+        this.entries = entries(body);
     }
 
-    /**
-     * Sends what can be sent and waits for it.
-     *
-     * @return the answer's body
-     * @throws ProblemException 42208 when it is not a batch, of which nothing is sent then
-     */
-    byte[] send(byte[] body) throws InterruptedException {
-        List<Entry> entries = entries(body);
-        List<RecordBody> sent = new ArrayList<>();
-        for (Entry entry : entries) {
-            if (entry.body() != null) {
-                sent.add(entry.body());
-            }
-        }
-        var deliveries = new AwaitedDeliveries(sent.size());
-        for (int i = 0; i < sent.size(); i++) {
-            sender.send(caller, topic, sent.get(i).record(), deliveries, i);
-        }
-        deliveries.await();
-        return answer(entries, deliveries);
-    }
-
-    /** The same as a whole, under an idempotency key. */
-    byte[] sendOnce(HttpCall call, RequestKey key, byte[] body) {
-        List<Entry> entries = entries(body);
-        Places places =
-                sender.keyed()
-                        .send(
-                                call,
-                                key,
-                                topic,
-                                () -> entries.stream().map(RecordBatch::record).toList());
-        var reports = new RecordReports(clusterId, topic.name());
+    /** Writes the valid entries, or with a key all or none, and returns the response body. */
+    byte[] write(
+            WritePipeline pipeline,
+            HttpCall call,
+            @Nullable RequestKey key,
+            TopicImage topic,
+            RecordReports reports)
+            throws IOException, InterruptedException {
+        List<Entry> sent =
+                entries.stream().filter(entry -> key != null || entry.body() != null).toList();
+        Map<String, Problem> problems = new HashMap<>();
         var successes = new JsonBytes(256 * entries.size());
-        for (int i = 0; i < entries.size(); i++) {
-            begin(successes, entries.get(i).id());
-            reports.members(
-                    successes,
-                    entries.get(i).body(),
-                    places.partition(i),
-                    places.offset(i),
-                    places.timestampMs(i));
-            successes.raw((byte) '}');
-        }
-        return answer(successes, new JsonBytes(1));
-    }
-
-    private static NewRecord record(Entry entry) {
-        if (entry.body() == null) {
-            throw new ProblemException(Objects.requireNonNull(entry.problem()));
-        }
-        return entry.body().record();
-    }
-
-    private byte[] answer(List<Entry> entries, AwaitedDeliveries deliveries) {
-        var reports = new RecordReports(clusterId, topic.name());
-        var successes = new JsonBytes(256 * entries.size());
-        var failures = new JsonBytes(128);
-        int index = 0;
-        for (Entry entry : entries) {
-            Problem problem = entry.problem();
-            if (entry.body() != null) {
-                Rejected refusal = deliveries.refusal(index);
-                problem = refusal == null ? null : Cluster.problem(refusal);
-                if (problem == null) {
+        try (Outcomes outcomes =
+                pipeline.write(
+                        call,
+                        key,
+                        () -> topic,
+                        () -> RecordSource.of(sent.stream().map(RecordBatch::record).toList()),
+                        Acks.ALL,
+                        true)) {
+            outcomes.forEach((index, partition, offset, timestampMs, rejected) -> {
+                Entry entry = sent.get(index);
+                if (rejected != null) {
+                    problems.put(entry.id(), Cluster.problem(rejected));
+                } else {
                     begin(successes, entry.id());
-                    long timestampMs = deliveries.timestampMs(index, entry.body().record());
-                    int partition = deliveries.partition(index);
-                    long offset = deliveries.offset(index);
                     reports.members(successes, entry.body(), partition, offset, timestampMs);
                     successes.raw((byte) '}');
                 }
-                index++;
-            }
+            });
+        }
+        var failures = new JsonBytes(128);
+        for (Entry entry : entries) {
+            Problem problem = sent.contains(entry) ? problems.get(entry.id()) : entry.problem();
             if (problem != null) {
                 begin(failures, entry.id());
                 RecordReports.error(failures, problem);
@@ -133,6 +92,13 @@ final class RecordBatch {
             }
         }
         return answer(successes, failures);
+    }
+
+    private static NewRecord record(Entry entry) {
+        if (entry.body() == null) {
+            throw new ProblemException(Objects.requireNonNull(entry.problem()));
+        }
+        return entry.body().record();
     }
 
     private static byte[] answer(JsonBytes successes, JsonBytes failures) {
@@ -179,8 +145,7 @@ final class RecordBatch {
 
     private Entry entry(String id, byte[] body, JsonArray at) {
         try {
-            return new Entry(
-                    id, RecordBody.read(body, at.start(), at.end(), sender.nowMs(), schemas), null);
+            return new Entry(id, RecordBody.read(body, at.start(), at.end(), nowMs, schemas), null);
         } catch (RecordBody.Malformed e) {
             return new Entry(id, null, e.problem());
         }

@@ -25,6 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType value) {
 
+    static final int PAYLOAD = 42206;
+
+    /** What is wrong with a record's data. */
+    static Problem payloadProblem(String detail) {
+        return new Problem(422, PAYLOAD, "payload", "Payload error", detail, false);
+    }
+
     /**
      * A format.
      *
@@ -50,7 +57,7 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
 
         /** Data that is not what its type says, which is 422. */
         static Malformed payload(String message) {
-            return new Malformed(RecordSender.payload(message));
+            return new Malformed(payloadProblem(message));
         }
 
         Problem problem() {

@@ -35,6 +35,11 @@ final class RecordReports implements ReportFormat {
     }
 
     @Override
+    public String mediaType() {
+        return "application/json";
+    }
+
+    @Override
     public void expected(int place, NewRecord record) {
         underWay[place] = next;
     }
@@ -92,7 +97,7 @@ final class RecordReports implements ReportFormat {
         int code =
                 switch (problem.errorCode()) {
                     // A record that can never be written has a number of its own.
-                    case 422 -> RecordSender.PAYLOAD;
+                    case 422 -> RecordBody.PAYLOAD;
                     case Problem.UNKNOWN_TOPIC -> Problem.UNKNOWN_TOPIC_PARTITION;
                     default -> problem.errorCode();
                 };
