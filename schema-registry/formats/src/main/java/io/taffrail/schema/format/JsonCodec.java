@@ -4,10 +4,16 @@ import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
 
 /** Records of a JSON Schema: the JSON itself, without white space, as serializers write it. */
 final class JsonCodec implements RecordCodec {
+
+    /** Readers disagree on which value of a repeated field counts, and only one is validated. */
+    private static final ObjectReader RECORDS =
+            JsonTrees.MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
 
     private final JsonValidator validator;
     private final JsonFieldTypes types;
@@ -62,7 +68,7 @@ final class JsonCodec implements RecordCodec {
     public byte[] encode(byte[] json, int from, int to, int reservedBytes) throws Misfit {
         JsonNode record;
         try {
-            record = JsonTrees.MAPPER.readTree(json, from, to - from);
+            record = RECORDS.readTree(json, from, to - from);
         } catch (JacksonException e) {
             throw JsonStreams.misfit(e);
         }

@@ -1,30 +1,63 @@
 package io.taffrail.schema.format;
 
 import io.taffrail.schema.format.SchemaSource.NamedText;
+import java.net.URI;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
-/** The schemas that a JSON Schema may refer to. Nothing else is ever loaded. */
-record JsonReferences(List<NamedText> schemas) {
+/**
+ * The schemas that a JSON Schema may refer to. Nothing else is ever loaded.
+ *
+ * @param base the id of the schema, against which libraries resolve its references; may be empty
+ */
+record JsonReferences(List<NamedText> schemas, String base) {
+
+    /** For addresses as they are written in a schema. */
+    JsonReferences(List<NamedText> schemas) {
+        this(schemas, "");
+    }
+
+    /** For addresses that are resolved against the id of that schema. */
+    static JsonReferences resolvedIn(JsonNode schema, List<NamedText> schemas) {
+        JsonNode id = schema.has("$id") ? schema.path("$id") : schema.path("id");
+        return new JsonReferences(schemas, id.isString() ? id.stringValue() : "");
+    }
 
     /**
-     * The text at that address, or null. A schema with an id turns the name that it refers to into
-     * an address beside its own, so the end of the address is enough.
+     * The text at that address, or null. A referenced schema may have an id of its own, so if no
+     * name matches exactly, the longest name with which the address ends is used.
      */
     @Nullable String find(String address) {
         String name = address.endsWith("#") ? address.substring(0, address.length() - 1) : address;
-        for (NamedText schema : schemas) {
-            if (schema.name().equals(name)) {
-                return schema.text();
-            }
+        return Stream.of(
+                        schemas.stream().filter(schema -> resolved(schema.name()).equals(name)),
+                        schemas.stream().filter(schema -> schema.name().equals(name)),
+                        schemas.stream()
+                                .filter(schema ->
+                                        ("/" + name).endsWith("/" + relative(schema))
+                                                || name.endsWith(":" + relative(schema)))
+                                .sorted(
+                                        Comparator.comparingInt(
+                                                schema -> -relative(schema).length())))
+                .flatMap(matches -> matches)
+                .findFirst()
+                .map(NamedText::text)
+                .orElse(null);
+    }
+
+    private String resolved(String name) {
+        try {
+            return base.isEmpty() ? name : URI.create(base).resolve(name).toString();
+        } catch (IllegalArgumentException e) {
+            return name;
         }
-        for (NamedText schema : schemas) {
-            String relative = schema.name().replaceFirst("^(\\.{0,2}/)+", "");
-            if (("/" + name).endsWith("/" + relative) || name.endsWith(":" + relative)) {
-                return schema.text();
-            }
-        }
-        return null;
+    }
+
+    private static String relative(NamedText schema) {
+        return schema.name().replaceFirst("^(\\.{0,2}/)+", "");
     }
 
     String explain(String address) {

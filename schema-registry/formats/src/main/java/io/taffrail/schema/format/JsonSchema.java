@@ -35,7 +35,7 @@ final class JsonSchema implements ParsedSchema {
         if (!faults.isEmpty()) {
             throw new InvalidSchema(join(faults));
         }
-        JsonReferences references = new JsonReferences(source.references());
+        JsonReferences references = JsonReferences.resolvedIn(tree, source.references());
         return new JsonSchema(source, tree, JsonValidator.of(tree, references));
     }
 
@@ -85,7 +85,7 @@ final class JsonSchema implements ParsedSchema {
     }
 
     private org.everit.json.schema.Schema model() throws InvalidSchema {
-        return JsonModel.of(tree, new JsonReferences(source.references()));
+        return JsonModel.of(tree, JsonReferences.resolvedIn(tree, source.references()));
     }
 
     /** JSON Schema has no other form: references stay what they are. */

@@ -139,6 +139,9 @@ final class ProtoObstacles {
     }
 
     private void compare(FieldDescriptor reader, FieldDescriptor writer) {
+        if (reader.isRequired() && !writer.isRequired()) {
+            add(reader, "the reader requires it, but the writer may omit it: keep it optional");
+        }
         String readerType = bytes(reader);
         String writerType = bytes(writer);
         boolean isNumber = !List.of("string or bytes", "message").contains(writerType);

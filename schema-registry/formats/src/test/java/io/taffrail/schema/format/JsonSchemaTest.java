@@ -267,4 +267,41 @@ class JsonSchemaTest {
     private static ParsedSchema parse(String text) throws InvalidSchema {
         return SchemaParser.parse(SchemaSource.of(SchemaType.JSON, text));
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://shop.example/order.json",
+        "https://shop.example/billing/order.json",
+        "order.json",
+        "billing/order.json"
+    })
+    void referencesWithSimilarNamesStayDistinct(String id) throws Exception {
+        String text =
+                "{'$id':'%s','properties':{'a':{'$ref':'id.json'},'b':{'$ref':'billing/id.json'}}}"
+                        .formatted(id)
+                        .replace('\'', '"');
+        ParsedSchema schema =
+                SchemaParser.parse(
+                        new SchemaSource(
+                                SchemaType.JSON,
+                                text,
+                                List.of(
+                                        new SchemaSource.NamedText(
+                                                "id.json", "{\"type\":\"string\"}"),
+                                        new SchemaSource.NamedText(
+                                                "billing/id.json", "{\"type\":\"integer\"}"))));
+
+        assertThat(encode(schema, "{\"a\":\"x\",\"b\":7}")).isNotEmpty();
+        assertThatThrownBy(() -> encode(schema, "{\"b\":\"x\"}")).isInstanceOf(Misfit.class);
+        assertThatThrownBy(() -> encode(schema, "{\"a\":7}")).isInstanceOf(Misfit.class);
+    }
+
+    @Test
+    void aRepeatedFieldIsRejectedAtAnyDepth() throws Exception {
+        ParsedSchema schema = SchemaParser.parse(SchemaSource.of(SchemaType.JSON, "{}"));
+
+        assertThatThrownBy(() -> encode(schema, "[{\"total\":90,\"total\":1}]"))
+                .isInstanceOf(Misfit.class)
+                .hasMessageContaining("total");
+    }
 }

@@ -92,6 +92,12 @@ class ProtoCompatibilityTest {
         String required = "message M { required int32 a = 1; }";
         assertThat(reads(required, "message M {}")).isEqualTo("no");
         assertThat(reads("message M {}", required)).isEqualTo("no");
+        assertThat(reads(required, "message M { optional int32 a = 1; }")).isEqualTo("no");
+        assertThat(
+                        reads(
+                                "message M { required string a = 1; }",
+                                "message M { repeated string a = 1; }"))
+                .isEqualTo("no");
         assertThat(reads("message M { optional int32 a = 1; }", required)).isEqualTo("yes");
     }
 
