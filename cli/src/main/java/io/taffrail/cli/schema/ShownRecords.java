@@ -6,6 +6,7 @@ import io.taffrail.schema.format.GivenData;
 import io.taffrail.schema.format.Misfit;
 import io.taffrail.schema.format.ParsedSchema;
 import io.taffrail.schema.format.RecordCodec.Unions;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -50,6 +51,14 @@ public record ShownRecords(ClusterSchemas schemas, boolean isForInput) {
         return header == null
                 ? schemas.byPrefix(record.topic(), isKey, isKey ? record.key() : record.value())
                 : schemas.byHeader(header);
+    }
+
+    /** What follows the id of a value that has a schema, in its header or in the value. */
+    public static ByteBuffer valueAfterId(ConsumerRecord<byte[], byte[]> record) {
+        SchemaHeader header = header(record, false);
+        return header == null
+                ? ByteBuffer.wrap(record.value()).position(RecordId.SIZE_BYTES)
+                : header.indexes();
     }
 
     private static @Nullable SchemaHeader header(ConsumerRecord<?, ?> record, boolean isKey) {

@@ -12,6 +12,8 @@ import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /** Takes one range after the other from those that are left, and reads it. */
@@ -25,9 +27,11 @@ final class KafkaRecordReader implements RecordReader {
     private final RecordDecoder decoder;
     private final ReadProgress progress;
     private final BooleanSupplier isStopped;
+    private final java.util.function.Consumer<String> notes;
     private @Nullable OffsetRange range;
 
     /**
+     * @param consumer must not reset its offsets
      * @param left shared with the other threads of the scan
      * @param isStopped whether no more records are wanted
      */
@@ -36,7 +40,9 @@ final class KafkaRecordReader implements RecordReader {
             Queue<OffsetRange> left,
             RecordDecoder decoder,
             ReadProgress progress,
-            BooleanSupplier isStopped) {
+            BooleanSupplier isStopped,
+            java.util.function.Consumer<String> notes) {
+        this.notes = notes;
         this.consumer = consumer;
         this.left = left;
         this.decoder = decoder;
@@ -86,7 +92,13 @@ final class KafkaRecordReader implements RecordReader {
     }
 
     private List<TopicRecord> read(OffsetRange now) {
-        ConsumerRecords<byte[], byte[]> polled = consumer.poll(POLL);
+        ConsumerRecords<byte[], byte[]> polled;
+        try {
+            polled = consumer.poll(POLL);
+        } catch (OffsetOutOfRangeException e) {
+            skipDeleted(now);
+            return List.of();
+        }
         List<TopicRecord> records = new ArrayList<>(polled.count());
         for (ConsumerRecord<byte[], byte[]> record : polled) {
             if (record.offset() < now.endOffset()) {
@@ -94,6 +106,21 @@ final class KafkaRecordReader implements RecordReader {
             }
         }
         return records;
+    }
+
+    private void skipDeleted(OffsetRange now) {
+        TopicPartition partition = now.partition();
+        long position = consumer.position(partition);
+        long start = consumer.beginningOffsets(Set.of(partition)).getOrDefault(partition, 0L);
+        if (start <= position) {
+            throw new CommandFailure(
+                    "%s no longer has offset %d, because it was truncated or recreated during the query. Run the query again."
+                            .formatted(partition, position));
+        }
+        notes.accept(
+                "%s: Offsets %d to %d were deleted during the query, so the result omits them."
+                        .formatted(partition, position, Math.min(start, now.endOffset()) - 1));
+        consumer.seek(partition, start);
     }
 
     @Override

@@ -92,7 +92,7 @@ public final class KafkaTopics implements Topics {
 
     @Override
     public TopicLog open(String topic, OptionalLong sinceMs) {
-        try (Consumer<byte[], byte[]> consumer = consumer()) {
+        try (Consumer<byte[], byte[]> consumer = consumer("earliest")) {
             Set<TopicPartition> partitions =
                     consumer.partitionsFor(topic).stream()
                             .map(found -> new TopicPartition(topic, found.partition()))
@@ -117,11 +117,12 @@ public final class KafkaTopics implements Topics {
                     read,
                     (left, parts) ->
                             new KafkaRecordReader(
-                                    consumer(),
+                                    consumer("none"),
                                     left,
                                     new RecordDecoder(shown.get(), parts),
                                     progress,
-                                    () -> isStopped),
+                                    () -> isStopped,
+                                    notes),
                     progress);
         }
     }
@@ -205,8 +206,9 @@ public final class KafkaTopics implements Topics {
         return records;
     }
 
-    private Consumer<byte[], byte[]> consumer() {
+    private Consumer<byte[], byte[]> consumer(String offsetReset) {
         Properties properties = cluster.properties();
+        properties.put("auto.offset.reset", offsetReset);
         properties.put("enable.auto.commit", false);
         properties.put("isolation.level", "read_committed");
         properties.put("allow.auto.create.topics", false);

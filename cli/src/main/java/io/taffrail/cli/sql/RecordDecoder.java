@@ -1,14 +1,11 @@
 package io.taffrail.cli.sql;
 
 import io.taffrail.cli.schema.ShownRecords;
-import io.taffrail.schema.format.ParsedSchema;
-import io.taffrail.schema.format.TypeDescription;
+import io.taffrail.schema.format.RecordTypes;
 import io.taffrail.sql.RecordParts;
 import io.taffrail.sql.TopicRecord;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +15,7 @@ final class RecordDecoder {
 
     private final ShownRecords shown;
     private final RecordParts parts;
-    private final Map<ParsedSchema, String> types = new IdentityHashMap<>();
+    private final RecordTypes types = new RecordTypes();
 
     RecordDecoder(ShownRecords shown, RecordParts parts) {
         this.shown = shown;
@@ -39,7 +36,7 @@ final class RecordDecoder {
 
     private @Nullable String valueType(ConsumerRecord<byte[], byte[]> record) {
         return shown.schema(record, false)
-                .map(schema -> types.computeIfAbsent(schema, TypeDescription::of))
+                .map(schema -> types.of(schema, ShownRecords.valueAfterId(record)))
                 .orElse(null);
     }
 

@@ -3,7 +3,17 @@ package io.taffrail.cli.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.cli.schema.ClusterSchemas;
+import io.taffrail.cli.schema.ShownRecords;
+import io.taffrail.sql.RecordParts;
+import io.taffrail.sql.TopicRecord;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.MockConsumer;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
@@ -40,5 +50,32 @@ class ReadingTest {
                 .hasMessage("--memory 500M is too low. A query requires at least 640m.");
         assertThatThrownBy(() -> MemoryShare.engineBytes("lots", 0, 384 * MB))
                 .hasMessageContaining("such as 2g or 900m");
+    }
+
+    @Test
+    void recordsThatAreDeletedDuringAQueryAreReportedAndTheRestIsRead() {
+        var partition = new TopicPartition("t", 0);
+        var consumer = new MockConsumer<byte[], byte[]>("none");
+        consumer.updateBeginningOffsets(Map.of(partition, 8L));
+        consumer.schedulePollTask(() ->
+                consumer.setPollException(new OffsetOutOfRangeException(Map.of(partition, 0L))));
+        consumer.schedulePollTask(
+                () -> consumer.addRecord(new ConsumerRecord<>("t", 0, 8, null, null)));
+        List<String> notes = new ArrayList<>();
+        var decoder =
+                new RecordDecoder(new ShownRecords(new ClusterSchemas(null)), RecordParts.VALUE);
+
+        try (var reader =
+                new KafkaRecordReader(
+                        consumer,
+                        new ArrayDeque<>(List.of(range(0, 0, 9))),
+                        decoder,
+                        new ReadProgress(),
+                        () -> false,
+                        notes::add)) {
+            assertThat(reader.next()).extracting(TopicRecord::offset).containsExactly(8L);
+            assertThat(reader.next()).isEmpty();
+        }
+        assertThat(notes).singleElement().asString().contains("Offsets 0 to 7 were deleted");
     }
 }

@@ -417,4 +417,48 @@ class SchemaColumnsTest {
                 .map(line -> line.replace('"', '\''))
                 .toList();
     }
+
+    @Test
+    void protobufMessagesWithTheSameFieldsStayDistinct() throws Exception {
+        proto(
+                "package shop; message Placed { string id = 1; int64 cents = 2; Part part = 3; }"
+                        + " message Part { string id = 1; } message Cancelled { string id = 1; }");
+        put("{'id':'a','cents':100}", "{'@type':'shop.Cancelled','id':'b'}");
+        String statement = "SELECT id, cents, _type FROM t ORDER BY 1";
+
+        assertThat(lines(statement))
+                .containsExactly("['a',100,'shop.Placed']", "['b',null,'shop.Cancelled']");
+
+        proto("package shop; message Placed { string id = 1; int64 cents = 2; }");
+        assertThat(lines("SELECT id, cents FROM t ORDER BY 1"))
+                .containsExactly("['a',100]", "['b',null]");
+    }
+
+    @Test
+    void avroBytesAndStringsReplaceEachOther() throws Exception {
+        String list = "{'type':'array','items':'%s'}";
+        avro(
+                field("a", "'bytes'"),
+                field("b", "'string'"),
+                field("c", list.formatted("bytes")),
+                field("d", "'bytes'"));
+        put("{'a':'MÃ¼','b':'Mü','c':['MÃ¼'],'d':'MÃ¼'}");
+        avro(
+                field("a", "'string'"),
+                field("b", "'bytes'"),
+                field("c", list.formatted("string")),
+                field("d", "['null','string',{'type':'enum','name':'E','symbols':['X']}]"));
+
+        assertThat(lines("SELECT a FROM t")).containsExactly("['Mü']");
+        assertThat(lines("SELECT b, c, d FROM t")).containsExactly("['MÃ¼',['Mü'],'Mü']");
+    }
+
+    @Test
+    void protobufBytesAndStringsReplaceEachOther() throws Exception {
+        proto("message M { bytes a = 1; string b = 2; }");
+        put("{'a':'TcO8','b':'Mü'}");
+        proto("message M { string a = 1; bytes b = 2; }");
+
+        assertThat(lines("SELECT a, b FROM t")).containsExactly("['Mü','TcO8']");
+    }
 }

@@ -3,6 +3,7 @@ package io.taffrail.cli.sql;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.ParsedSchema;
 import io.taffrail.schema.format.RecordCodec.Unions;
+import io.taffrail.schema.format.RecordTypes;
 import io.taffrail.schema.format.SchemaParser;
 import io.taffrail.schema.format.SchemaSource;
 import io.taffrail.schema.format.TypeDescription;
@@ -14,6 +15,7 @@ import io.taffrail.sql.SqlEngine;
 import io.taffrail.sql.TopicLog;
 import io.taffrail.sql.TopicRecord;
 import io.taffrail.sql.Topics;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,6 +33,7 @@ final class SchemaTopic implements Topics {
     private static final int BATCH_RECORDS = 100;
 
     private final List<TopicRecord> records = new ArrayList<>();
+    private final RecordTypes types = new RecordTypes();
     private ParsedSchema schema;
     private String valueType;
 
@@ -73,7 +76,14 @@ final class SchemaTopic implements Topics {
                         ? stored
                         : schema.codec().decode(stored, 0, stored.length, Unions.PLAIN);
         records.add(
-                new TopicRecord(0, records.size(), timestampMs, null, value, valueType, List.of()));
+                new TopicRecord(
+                        0,
+                        records.size(),
+                        timestampMs,
+                        null,
+                        value,
+                        schema == null ? null : types.of(schema, ByteBuffer.wrap(stored)),
+                        List.of()));
     }
 
     Result run(String statement) {

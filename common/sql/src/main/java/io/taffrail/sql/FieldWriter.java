@@ -82,6 +82,7 @@ final class FieldWriter {
         needsResolution =
                 written instanceof Union
                         || table.newest() instanceof Union
+                        || types.isOtherMessage()
                         || !spellings.values().stream().allMatch(types::isStoredAs);
     }
 

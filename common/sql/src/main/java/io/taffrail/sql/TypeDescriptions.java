@@ -56,7 +56,7 @@ final class TypeDescriptions {
         int precision = type.path("precision").asInt(0);
         int scale = type.path("scale").asInt(0);
         if (precision > Scalar.PRECISION_MAX && scale > WIDE_SCALE_MAX) {
-            return new Scalar(Kind.DOUBLE, precision, scale, 0, null, null);
+            return new Scalar(Kind.DOUBLE, precision, scale, 0, null, null, null);
         }
         return new Scalar(
                 kind,
@@ -64,7 +64,11 @@ final class TypeDescriptions {
                 scale,
                 type.path("per_second").asLong(0),
                 values(type),
-                symbols(type));
+                symbols(type),
+                type.has("bytes")
+                        ? TextEncoding.valueOf(
+                                type.get("bytes").asString().toUpperCase(Locale.ROOT))
+                        : null);
     }
 
     private static @Nullable Symbols symbols(JsonNode type) {

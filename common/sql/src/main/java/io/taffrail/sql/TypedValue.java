@@ -7,6 +7,7 @@ import io.taffrail.sql.ValueType.Scalar;
 import io.taffrail.sql.ValueType.Struct;
 import io.taffrail.sql.ValueType.Symbols;
 import io.taffrail.sql.ValueType.Union;
+import java.util.Comparator;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,22 @@ record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
 
     /** The same value as one of its union's branches, without the name that JSON may give it. */
     TypedValue branch() {
+        TypedValue typed = unionBranch();
+        return typed.isOtherMessage()
+                ? new TypedValue(typed.value, typed.written, typed.written)
+                : typed;
+    }
+
+    /** Another Protobuf message shares neither the fields nor the defaults of the newest one. */
+    boolean isOtherMessage() {
+        return written instanceof Struct old
+                && !old.name().isEmpty()
+                && newest instanceof Struct current
+                && current.isMessage()
+                && !current.succeeds(old);
+    }
+
+    private TypedValue unionBranch() {
         if (!(written instanceof Union) && !(newest instanceof Union)) {
             return this;
         }
@@ -65,6 +82,13 @@ record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
         if (union.isMessages()) {
             return union.branches().values().iterator().next();
         }
+        if (bytes(like) != null) {
+            // Avro prefers the same type to a promotion.
+            return union.branches().values().stream()
+                    .filter(branch -> bytes(branch) != null)
+                    .min(Comparator.comparing(branch -> bytes(branch) != bytes(like)))
+                    .orElse(ValueType.ANY);
+        }
         return union.branches().values().stream()
                 .filter(branch -> !(branch instanceof Scalar))
                 .filter(branch -> branch.getClass() == like.getClass())
@@ -72,8 +96,13 @@ record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
                 .orElse(ValueType.ANY);
     }
 
-    /** The newest schema's name for an enum's symbol. Any other value is returned as it is. */
-    Object symbol(Object stored) {
+    /** A scalar as the newest schema reads it: an enum's symbol, or bytes that are now a string. */
+    Object resolve(Object stored) {
+        TextEncoding from = bytes(written);
+        TextEncoding to = bytes(newest);
+        if (from != null && to != null && from != to && stored instanceof String text) {
+            return from.convert(text, to);
+        }
         Symbols old = symbols(written);
         Symbols current = symbols(newest);
         if (old == null || current == null) {
@@ -91,6 +120,10 @@ record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
             }
         }
         return stored;
+    }
+
+    private static @Nullable TextEncoding bytes(ValueType type) {
+        return type instanceof Scalar scalar ? scalar.bytes() : null;
     }
 
     private static @Nullable Symbols symbols(ValueType type) {
@@ -167,6 +200,7 @@ record TypedValue(@Nullable Object value, ValueType written, ValueType newest) {
                 ? stored.number() == wanted.number()
                         && (stored.type().equals(wanted.type())
                                 || symbols(wanted.type()) == null
+                                        && bytes(stored.type()) == bytes(wanted.type())
                                         && !(wanted.type() instanceof Union))
                 : wanted.number() == 0
                         && wanted.aliases().isEmpty()

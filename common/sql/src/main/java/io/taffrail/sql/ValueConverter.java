@@ -55,7 +55,7 @@ final class ValueConverter {
                 switch (typed.value()) {
                     case null -> null;
                     case Object value when type instanceof Scalar scalar ->
-                            scalar(typed.symbol(value), typed.written(), scalar);
+                            scalar(typed.resolve(value), typed.written(), scalar);
                     case Map<?, ?> object when type instanceof Struct struct ->
                             struct(object, typed, struct);
                     case Map<?, ?> object when type instanceof MapOf map -> map(object, typed, map);

@@ -62,6 +62,7 @@ sealed interface ValueType {
      *     date, which counts days); otherwise 0
      * @param values the test for the text of a value, if the schema allows fewer than the kind
      * @param symbols of an enum
+     * @param bytes how the text represents stored bytes, for strings and bytes
      */
     record Scalar(
             Kind kind,
@@ -69,14 +70,15 @@ sealed interface ValueType {
             int scale,
             long perSecond,
             @Nullable Predicate<String> values,
-            @Nullable Symbols symbols)
+            @Nullable Symbols symbols,
+            @Nullable TextEncoding bytes)
             implements ValueType {
 
         /** DuckDB's limit. */
         static final int PRECISION_MAX = 38;
 
         static Scalar of(Kind kind) {
-            return new Scalar(kind, 0, 0, 0, null, null);
+            return new Scalar(kind, 0, 0, 0, null, null, null);
         }
 
         boolean allows(String value) {
@@ -85,7 +87,7 @@ sealed interface ValueType {
 
         /** As a column has it. */
         Scalar withAllValues() {
-            return new Scalar(kind, precision, scale, perSecond, null, null);
+            return new Scalar(kind, precision, scale, perSecond, null, null, null);
         }
 
         @Override
@@ -116,6 +118,7 @@ sealed interface ValueType {
                             Math.max(scale, other.scale),
                             0,
                             null,
+                            null,
                             null)
                     : of(Kind.HUGE);
         }
@@ -140,6 +143,11 @@ sealed interface ValueType {
 
         public Struct {
             fields = Collections.unmodifiableMap(fields);
+        }
+
+        /** Whether this is a Protobuf message with fields. */
+        boolean isMessage() {
+            return !fields.isEmpty() && fields.values().iterator().next().number() > 0;
         }
 
         /** Whether this is the same record as an older one, perhaps renamed. */

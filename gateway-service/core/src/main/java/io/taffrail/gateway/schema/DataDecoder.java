@@ -24,6 +24,10 @@ public final class DataDecoder {
     private final boolean isKey;
     private int prefixId = RecordId.NONE;
     private @Nullable RelatedSchema ofPrefix;
+
+    /** Of the registry at the last lookup, since a stream can outlive a schema. */
+    private @Nullable Object state;
+
     private @Nullable KnownSchema schema;
     private @Nullable SchemaHeader header;
 
@@ -67,7 +71,8 @@ public final class DataDecoder {
         if (id == RecordId.NONE) {
             return null;
         }
-        if (id != prefixId) {
+        if (id != prefixId || (state != null && state != schemas.state())) {
+            state = schemas.state();
             ofPrefix = schemas.inTopic(topic, isKey, id);
             prefixId = id;
         }
@@ -100,6 +105,15 @@ public final class DataDecoder {
         }
         byte[] payload = header.payload(heap.array(), from, to);
         return schema().schema().codec().decode(payload, 0, payload.length, unions);
+    }
+
+    /**
+     * What follows the id of the data whose schema was found last, in its header or in the data.
+     */
+    public ByteBuffer afterId(ByteBuffer data) {
+        return header == null
+                ? data.duplicate().position(data.position() + RecordId.SIZE_BYTES)
+                : header.indexes();
     }
 
     /** A copy of the data whose schema was found last, with the id as a prefix. */

@@ -40,8 +40,8 @@ record AvroTypes(TypeDescription description) {
             case INT -> type("long").put("bits", Integer.SIZE);
             case LONG -> type("long");
             case FLOAT, DOUBLE -> type("double");
-            case STRING -> type("text");
-            case BYTES -> text(BYTE + "*");
+            case STRING -> type("text").put("bytes", "utf8");
+            case BYTES -> text(BYTE + "*").put("bytes", "latin1");
             case FIXED -> text(BYTE + "{" + schema.getFixedSize() + "}");
             case ENUM -> {
                 ObjectNode symbol = type("text").put("name", schema.getFullName());

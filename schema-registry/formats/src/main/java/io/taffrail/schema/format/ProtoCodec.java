@@ -28,12 +28,13 @@ final class ProtoCodec implements RecordCodec {
     private final ProtoMessages choices;
     private final ProtoReader reader;
     private final JsonFormat.Printer printer;
+    private final TypeRegistry registry;
 
     ProtoCodec(FileDescriptor file) {
         this.messages = file.getMessageTypes();
         TypeRegistry.Builder types = TypeRegistry.newBuilder().add(messages);
         file.getDependencies().forEach(each -> types.add(each.getMessageTypes()));
-        TypeRegistry registry = types.build();
+        this.registry = types.add(ProtoUnknownAny.PLACEHOLDER).build();
         this.choices = new ProtoMessages(file);
         this.reader = new ProtoReader(registry);
         this.printer =
@@ -120,14 +121,35 @@ final class ProtoCodec implements RecordCodec {
         } catch (Unfit e) {
             message = withoutIndexes(record, from, to, e.misfit());
         }
-        BoundedText out = new BoundedText(Bounds.bytesMax(to - from));
         try {
-            printer.appendTo(message, out);
+            return withType(message, print(message, Bounds.bytesMax(to - from)))
+                    .getBytes(StandardCharsets.UTF_8);
         } catch (IOException | IllegalArgumentException e) {
             // The printer throws the latter for values such as a Timestamp after the year 9999.
             throw new Misfit(String.valueOf(e.getMessage()));
         }
-        return withType(message, out.toString()).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private String print(DynamicMessage message, long charsMax) throws IOException {
+        BoundedText out = new BoundedText(charsMax);
+        try {
+            printer.appendTo(message, out);
+            return out.toString();
+        } catch (InvalidProtocolBufferException e) {
+            // Few records have an Any of an unknown type, so only those are copied.
+            out = new BoundedText(charsMax);
+            printer.appendTo(ProtoUnknownAny.wrap(message, registry, 0), out);
+            return ProtoUnknownAny.unwrap(out.toString());
+        }
+    }
+
+    /** The type with which {@link #decode} reads a record that starts with those bytes. */
+    Descriptor typeOf(byte[] start) {
+        try {
+            return type(new AvroInput(start, 0, start.length));
+        } catch (Unfit e) {
+            return messages.getFirst();
+        }
     }
 
     /** Names the message type if the field names would select another one. */

@@ -227,6 +227,13 @@ record ProtoReader(TypeRegistry types) {
             throw new Unfit("missing", expected).within(TYPE);
         }
         String url = name.string(expected);
+        if (fields.size() == 1 && fields.containsKey(ProtoUnknownAny.BYTES)) {
+            DynamicMessage wrapped =
+                    read(ProtoUnknownAny.PLACEHOLDER, new ProtoJson.Fields(fields), depth + 1);
+            set(message, 1, url);
+            set(message, 2, wrapped.getField(ProtoUnknownAny.PLACEHOLDER.getFields().getFirst()));
+            return;
+        }
         Descriptor type =
                 url.contains("/") ? types.find(url.substring(url.lastIndexOf('/') + 1)) : null;
         if (type == null) {

@@ -29,7 +29,7 @@ record ProtoTypes(TypeDescription description) {
         return messages;
     }
 
-    private ObjectNode message(Descriptor message) {
+    ObjectNode message(Descriptor message) {
         String wellKnown =
                 message.getFile().getPackage().equals(WELL_KNOWN) ? message.getName() : "";
         return switch (wellKnown) {
@@ -82,7 +82,8 @@ record ProtoTypes(TypeDescription description) {
             case INT32, SINT32, SFIXED32, UINT32, FIXED32, INT64, SINT64, SFIXED64 -> type("long");
             case UINT64, FIXED64 -> type("unsigned_long");
             case FLOAT, DOUBLE -> type("double");
-            case STRING, BYTES -> type("text");
+            case STRING -> type("text").put("bytes", "utf8");
+            case BYTES -> type("text").put("bytes", "base64");
             case ENUM -> {
                 ObjectNode symbol = type("text");
                 ObjectNode numbers = symbol.putObject("numbers");

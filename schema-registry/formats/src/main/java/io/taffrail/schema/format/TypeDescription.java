@@ -1,5 +1,6 @@
 package io.taffrail.schema.format;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -29,6 +30,8 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>To resolve older records, an Avro record may have {@code aliases}, an Avro enum has a {@code
  * name} and may have a {@code default}, and a Protobuf enum has the {@code numbers} of its symbols.
+ * Strings and bytes can replace each other, so {@code bytes} states how their text represents the
+ * stored bytes: {@code utf8}, {@code latin1} or {@code base64}.
  *
  * <p>Named types are expanded, and become {@code any} where that would exceed the limits.
  */
@@ -57,6 +60,14 @@ public final class TypeDescription {
                     case JsonSchema json -> out -> new JsonTypes(out, json.source()).root();
                     default -> _ -> type("any");
                 };
+        return describe(root);
+    }
+
+    static String of(Descriptor message) {
+        return describe(out -> new ProtoTypes(out).message(message));
+    }
+
+    private static String describe(Function<TypeDescription, ObjectNode> root) {
         for (int depthMax = DEPTH_MAX; ; depthMax--) {
             var description = new TypeDescription(depthMax);
             ObjectNode type = root.apply(description);

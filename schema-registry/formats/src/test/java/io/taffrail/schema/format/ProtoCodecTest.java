@@ -231,4 +231,24 @@ class ProtoCodecTest {
     private static RecordCodec codec(String schema) throws InvalidSchema {
         return SchemaParser.parse(SchemaSource.of(SchemaType.PROTOBUF, schema)).codec();
     }
+
+    @Test
+    void anAnyOfAnUnknownTypeKeepsItsBytesAndTheOtherFields() throws Exception {
+        RecordCodec codec =
+                codec(
+                        """
+                        syntax = "proto3"; import "google/protobuf/any.proto";
+                        message Event { string id = 1; repeated google.protobuf.Any details = 2; }
+                        """);
+        String json =
+                """
+                {"id":"a","details":[{"@type":"x/other.Thing","@bytes":"CAE="},\
+                {"@type":"x/Event","id":"b","details":[{"@type":"plain","@bytes":""}]}]}\
+                """;
+        byte[] record = encode(codec, json);
+
+        assertThat(codec.decode(record, 0, record.length, Unions.PLAIN))
+                .asString(UTF_8)
+                .isEqualTo(json);
+    }
 }

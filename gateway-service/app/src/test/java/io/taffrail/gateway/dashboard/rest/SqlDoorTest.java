@@ -9,6 +9,7 @@ import io.taffrail.gateway.app.SecuredGateway;
 import io.taffrail.gateway.dashboard.sql.RunningStatement;
 import io.taffrail.gateway.dashboard.sql.Statements;
 import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import java.net.http.HttpClient;
@@ -16,6 +17,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -94,6 +96,33 @@ class SqlDoorTest {
 
         assertThat(answer("SELECT cents + 1 FROM priced").get("rows").toString())
                 .isEqualTo("[[251]]");
+    }
+
+    @Test
+    void recordsThatAreDeletedDuringAStatementAreReported() throws Exception {
+        try (var own = MemoryGateway.start(Map.of())) {
+            own.cluster().addTopic("purged", 1);
+            for (int i = 0; i < 5; i++) {
+                client.send(
+                        HttpRequest.newBuilder(own.uri("/topics/purged/records"))
+                                .POST(BodyPublishers.ofString("{}"))
+                                .build(),
+                        BodyHandlers.discarding());
+            }
+            own.cluster().holdFetches();
+            HttpRequest count =
+                    HttpRequest.newBuilder(
+                                    request("{\"sql\":\"SELECT count(*) FROM purged\"}"),
+                                    (_, _) -> true)
+                            .uri(own.uri("/ui/v1/sql"))
+                            .build();
+            var response = client.sendAsync(count, BodyHandlers.ofString());
+            await().atMost(Duration.ofMinutes(1)).until(() -> own.cluster().heldFetchCount() > 0);
+            own.cluster().deleteRecordsBefore(new TopicPartition("purged", 0), 3);
+            own.cluster().releaseFetches();
+
+            assertThat(response.get().body()).contains("[[2]]", "Offsets before 3 were deleted");
+        }
     }
 
     @Test

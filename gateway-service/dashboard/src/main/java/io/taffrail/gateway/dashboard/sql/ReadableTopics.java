@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -182,7 +183,8 @@ final class ReadableTopics implements Topics {
     private List<TopicRecord> sample(LogSpan span, ReadRight right) {
         List<TopicRecord> found = new ArrayList<>();
         long bytes = 0;
-        try (ScannedRecords reader = reader(span, right, RecordParts.VALUE, new LongAdder())) {
+        try (ScannedRecords reader =
+                reader(span, right, RecordParts.VALUE, new LongAdder(), _ -> {})) {
             List<TopicRecord> portion = reader.next();
             while (!portion.isEmpty()) {
                 found.addAll(portion);
@@ -195,7 +197,11 @@ final class ReadableTopics implements Topics {
     }
 
     private ScannedRecords reader(
-            LogSpan span, ReadRight right, RecordParts parts, LongAdder count) {
+            LogSpan span,
+            ReadRight right,
+            RecordParts parts,
+            LongAdder count,
+            Consumer<Map<TopicPartition, Long>> onEnd) {
         var plan =
                 new SearchPlan(
                         span.starts(),
@@ -204,7 +210,34 @@ final class ReadableTopics implements Topics {
                         Long.MAX_VALUE,
                         Long.MAX_VALUE);
         return new ScannedRecords(
-                logs.searches().begin(plan), right, logs.searches().schemas(), parts, count);
+                logs.searches().begin(plan),
+                right,
+                logs.searches().schemas(),
+                parts,
+                count,
+                span.starts(),
+                onEnd);
+    }
+
+    /** A search skips deleted records silently. Compaction and transactions also leave gaps. */
+    private void noteDeleted(String topic, LogSpan wanted, Map<TopicPartition, Long> readTo) {
+        if (readTo.isEmpty() || readTo.equals(wanted.ends())) {
+            return;
+        }
+        LogSpan now = span(topic);
+        readTo.forEach((partition, offset) -> {
+            long end = wanted.ends().getOrDefault(partition, 0L);
+            if (offset < Math.min(end, now.start(partition))) {
+                notes.add(
+                        "%s: Offsets before %d were deleted during the query, so the result may omit some of them."
+                                .formatted(partition, now.start(partition)));
+            }
+            if (offset < end && now.ends().getOrDefault(partition, 0L) < end) {
+                notes.add(
+                        partition
+                                + ": The log was truncated or recreated during the query, so the result may omit records.");
+            }
+        });
     }
 
     private static void refuse(@Nullable Rejected why) {
@@ -272,7 +305,13 @@ final class ReadableTopics implements Topics {
         @Override
         public Supplier<RecordReader> scan(RecordParts parts) {
             var left = new AtomicReference<>(span);
-            return () -> reader(left.getAndSet(LogSpan.EMPTY), right, parts, recordsRead);
+            return () ->
+                    reader(
+                            left.getAndSet(LogSpan.EMPTY),
+                            right,
+                            parts,
+                            recordsRead,
+                            readTo -> noteDeleted(topic, span, readTo));
         }
     }
 }

@@ -9,8 +9,7 @@ import io.taffrail.gateway.search.Search;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
-import io.taffrail.schema.format.ParsedSchema;
-import io.taffrail.schema.format.TypeDescription;
+import io.taffrail.schema.format.RecordTypes;
 import io.taffrail.sql.RecordParts;
 import io.taffrail.sql.RecordReader;
 import io.taffrail.sql.TopicRecord;
@@ -18,10 +17,11 @@ import io.taffrail.sql.TopicRecord.Header;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a part of a topic as a search does that finds every record. */
@@ -36,23 +36,33 @@ final class ScannedRecords implements RecordReader, Findings {
     private final ReadRight right;
     private final KnownSchemas schemas;
     private final RecordParts parts;
-    private final Map<ParsedSchema, String> types = new IdentityHashMap<>();
+    private final RecordTypes types = new RecordTypes();
     private DataDecoder keys = DataDecoder.ofKeys(KnownSchemas.NONE, "");
     private DataDecoder values = DataDecoder.ofValues(KnownSchemas.NONE, "");
     private final LongAdder count;
     private List<TopicRecord> portion = List.of();
     private long portionBytes;
-    private int partition;
+    private TopicPartition partition = new TopicPartition("", 0);
+
+    /** For each partition, the end of the offsets that were read without a gap. */
+    private final Map<TopicPartition, Long> readTo;
+
+    private @Nullable Consumer<Map<TopicPartition, Long>> onEnd;
 
     /**
      * @param count of the records that were read
+     * @param onEnd gets the first offset of each partition that was not read, if the scan completes
      */
     ScannedRecords(
             Search search,
             ReadRight right,
             KnownSchemas schemas,
             RecordParts parts,
-            LongAdder count) {
+            LongAdder count,
+            Map<TopicPartition, Long> starts,
+            Consumer<Map<TopicPartition, Long>> onEnd) {
+        this.onEnd = onEnd;
+        this.readTo = new HashMap<>(starts);
         this.search = search;
         this.right = right;
         this.schemas = schemas;
@@ -72,6 +82,10 @@ final class ScannedRecords implements RecordReader, Findings {
             if (refusal != null) {
                 throw new StatementRefused(refusal);
             }
+        }
+        if (portion.isEmpty() && onEnd != null) {
+            onEnd.accept(readTo);
+            onEnd = null;
         }
         count.add(portion.size());
         return portion;
@@ -95,7 +109,7 @@ final class ScannedRecords implements RecordReader, Findings {
 
     @Override
     public void begin(TopicPartition of, Map<TopicPartition, Long> positions) {
-        partition = of.partition();
+        partition = of;
         keys = DataDecoder.ofKeys(schemas, of.topic());
         values = DataDecoder.ofValues(schemas, of.topic());
     }
@@ -115,17 +129,17 @@ final class ScannedRecords implements RecordReader, Findings {
         record.forEachHeader((name, content) -> headers.add(header(name, content)));
         var read =
                 new TopicRecord(
-                        partition,
+                        partition.partition(),
                         record.offset(),
                         record.timestamp(),
                         key,
                         text,
-                        shown == value
+                        value == null || shown == value
                                 ? null
-                                : types.computeIfAbsent(
-                                        values.schema().schema(), TypeDescription::of),
+                                : types.of(values.schema().schema(), values.afterId(value)),
                         headers);
         portion.add(read);
+        readTo.replace(partition, read.offset(), read.offset() + 1);
         portionBytes += read.bytes();
         return portionBytes < PORTION_BYTES_MAX;
     }
