@@ -8,14 +8,8 @@ paths:
       - {$ref: '#/components/parameters/subjectPrefix'}
       - {$ref: '#/components/parameters/deleted'}
       - {$ref: '#/components/parameters/deletedOnly'}
-      - name: offset
-        in: query
-        description: How many results to skip.
-        schema: {type: integer, format: int32}
-      - name: limit
-        in: query
-        description: The maximum number of results.
-        schema: {type: integer, format: int32}
+      - {$ref: '#/components/parameters/offset'}
+      - {$ref: '#/components/parameters/limit'}
       - name: verbose
         in: query
         description: Returns a summary of each subject.
@@ -41,6 +35,7 @@ paths:
       parameters:
       - {$ref: '#/components/parameters/normalize'}
       - {$ref: '#/components/parameters/deleted'}
+      - {$ref: '#/components/parameters/format'}
       requestBody:
         required: true
         content:
@@ -73,6 +68,9 @@ paths:
       parameters:
       - {$ref: '#/components/parameters/deleted'}
       - {$ref: '#/components/parameters/deletedOnly'}
+      - {$ref: '#/components/parameters/deletedAsNegative'}
+      - {$ref: '#/components/parameters/offset'}
+      - {$ref: '#/components/parameters/limit'}
       responses:
         '200':
           description: The version numbers.
@@ -84,6 +82,7 @@ paths:
       summary: Register a schema
       parameters:
       - {$ref: '#/components/parameters/normalize'}
+      - {$ref: '#/components/parameters/format'}
       requestBody:
         required: true
         content:
@@ -104,6 +103,8 @@ paths:
       description: The version is a number or latest.
       parameters:
       - {$ref: '#/components/parameters/deleted'}
+      - {$ref: '#/components/parameters/format'}
+      - {$ref: '#/components/parameters/referenceFormat'}
       responses:
         '200':
           description: The version.
@@ -130,6 +131,7 @@ paths:
       summary: Read the schema of a version
       parameters:
       - {$ref: '#/components/parameters/deleted'}
+      - {$ref: '#/components/parameters/format'}
       responses:
         '200':
           description: The schema itself, which is JSON except for Protobuf.
@@ -140,6 +142,9 @@ paths:
     get:
       tags: [schema registry]
       summary: List the schemas that refer to a version
+      parameters:
+      - {$ref: '#/components/parameters/offset'}
+      - {$ref: '#/components/parameters/limit'}
       responses:
         '200':
           description: Their ids.
@@ -160,6 +165,7 @@ paths:
         description: The value of the key in the same position.
         schema: {type: array, items: {type: string}}
       - {$ref: '#/components/parameters/deleted'}
+      - {$ref: '#/components/parameters/format'}
       responses:
         '200':
           description: The version.
@@ -173,18 +179,13 @@ paths:
       parameters:
       - {$ref: '#/components/parameters/subjectPrefix'}
       - {$ref: '#/components/parameters/deleted'}
-      - name: offset
-        in: query
-        description: How many results to skip.
-        schema: {type: integer, format: int32}
-      - name: limit
-        in: query
-        description: The maximum number of results.
-        schema: {type: integer, format: int32}
+      - {$ref: '#/components/parameters/offset'}
+      - {$ref: '#/components/parameters/limit'}
       - name: latestOnly
         in: query
         description: Returns only the latest version of each subject.
         schema: {type: boolean}
+      - {$ref: '#/components/parameters/ruleType'}
       responses:
         '200':
           description: The versions.
@@ -207,14 +208,12 @@ paths:
       summary: Read a schema by id
       parameters:
       - {$ref: '#/components/parameters/subject'}
-      - name: format
-        in: query
-        description: Another form of the text, such as resolved.
-        schema: {type: string}
+      - {$ref: '#/components/parameters/format'}
       - name: fetchMaxId
         in: query
         description: Adds the highest id in use.
         schema: {type: boolean}
+      - {$ref: '#/components/parameters/referenceFormat'}
       responses:
         '200':
           description: The schema.
@@ -227,6 +226,7 @@ paths:
       summary: Read the text of a schema by id
       parameters:
       - {$ref: '#/components/parameters/subject'}
+      - {$ref: '#/components/parameters/format'}
       responses:
         '200':
           description: The schema itself, which is JSON except for Protobuf.
@@ -240,6 +240,8 @@ paths:
       parameters:
       - {$ref: '#/components/parameters/subject'}
       - {$ref: '#/components/parameters/deleted'}
+      - {$ref: '#/components/parameters/offset'}
+      - {$ref: '#/components/parameters/limit'}
       responses:
         '200':
           description: Their names.
@@ -253,6 +255,8 @@ paths:
       parameters:
       - {$ref: '#/components/parameters/subject'}
       - {$ref: '#/components/parameters/deleted'}
+      - {$ref: '#/components/parameters/offset'}
+      - {$ref: '#/components/parameters/limit'}
       responses:
         '200':
           description: The subjects and versions.
@@ -264,10 +268,8 @@ paths:
       tags: [schema registry]
       summary: Read a schema by GUID
       parameters:
-      - name: format
-        in: query
-        description: Another form of the text, such as resolved.
-        schema: {type: string}
+      - {$ref: '#/components/parameters/format'}
+      - {$ref: '#/components/parameters/referenceFormat'}
       responses:
         '200':
           description: The schema.
@@ -388,6 +390,8 @@ paths:
     delete:
       tags: [schema registry]
       summary: Reset the global mode
+      parameters:
+      - {$ref: '#/components/parameters/recursive'}
       responses:
         '200':
           description: The previous mode.
@@ -428,6 +432,8 @@ paths:
     delete:
       tags: [schema registry]
       summary: Reset a subject's mode
+      parameters:
+      - {$ref: '#/components/parameters/recursive'}
       responses:
         '200':
           description: The previous mode.
@@ -480,6 +486,10 @@ paths:
     get:
       tags: [schema registry]
       summary: List contexts
+      parameters:
+      - {$ref: '#/components/parameters/contextPrefix'}
+      - {$ref: '#/components/parameters/offset'}
+      - {$ref: '#/components/parameters/limit'}
       responses:
         '200':
           description: Their names.
@@ -547,6 +557,46 @@ components:
       name: defaultToGlobal
       in: query
       description: Returns the inherited setting if there is no own one.
+      schema: {type: boolean}
+    offset:
+      name: offset
+      in: query
+      description: How many results to skip.
+      schema: {type: integer, format: int32}
+    limit:
+      name: limit
+      in: query
+      description: The maximum number of results.
+      schema: {type: integer, format: int32}
+    format:
+      name: format
+      in: query
+      description: Another form of the text, such as resolved or serialized.
+      schema: {type: string}
+    referenceFormat:
+      name: referenceFormat
+      in: query
+      description: With qualified, the subjects of references include their context.
+      schema: {type: string}
+    deletedAsNegative:
+      name: deletedAsNegative
+      in: query
+      description: Includes soft-deleted versions as negative numbers.
+      schema: {type: boolean}
+    ruleType:
+      name: ruleType
+      in: query
+      description: Selects schemas that have a rule of this type.
+      schema: {type: string}
+    contextPrefix:
+      name: contextPrefix
+      in: query
+      description: Selects contexts by prefix.
+      schema: {type: string}
+    recursive:
+      name: recursive
+      in: query
+      description: Also resets the modes of a context's subjects.
       schema: {type: boolean}
   schemas:
     SchemaType:

@@ -2,6 +2,7 @@ package io.taffrail.cli;
 
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.plan.ProtectedTopics;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Objects;
@@ -15,11 +16,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the registry's topic, to find out without a gateway whether a topic has a schema. */
 final class SchemaLog {
 
     private static final TopicPartition LOG = new TopicPartition(ProtectedTopics.SCHEMAS, 0);
+    private static final Pattern ALIAS = Pattern.compile("\"alias\"\\s*:\\s*\"[^\"]");
     private static final Duration POLL = Duration.ofMillis(200);
 
     private SchemaLog() {}
@@ -34,7 +37,7 @@ final class SchemaLog {
         }
     }
 
-    /** Soft-deleted versions count too. Only a tombstone removes one. */
+    /** Aliases and soft-deleted versions count too. Only a tombstone removes one. */
     private static boolean hasVersion(Cluster cluster, String topic) {
         Properties properties = cluster.properties();
         properties.remove("group.id");
@@ -54,14 +57,22 @@ final class SchemaLog {
                 stall.check(consumer, Set.of(LOG));
                 for (ConsumerRecord<String, byte[]> record : consumer.poll(POLL)) {
                     String key = Objects.requireNonNullElse(record.key(), "");
-                    if (record.value() == null) {
-                        versions.remove(key);
-                    } else if (key.contains("\"SCHEMA\"") && ofTopic.matcher(key).find()) {
+                    if (ofTopic.matcher(key).find() && isSchemaOrAlias(key, record.value())) {
                         versions.add(key);
+                    } else {
+                        versions.remove(key);
                     }
                 }
             }
         }
         return !versions.isEmpty();
+    }
+
+    private static boolean isSchemaOrAlias(String key, byte @Nullable [] value) {
+        return value != null
+                && (key.contains("\"SCHEMA\"")
+                        || (key.contains("\"CONFIG\"")
+                                && ALIAS.matcher(new String(value, StandardCharsets.UTF_8))
+                                        .find()));
     }
 }

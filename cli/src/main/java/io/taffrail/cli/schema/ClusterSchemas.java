@@ -7,6 +7,7 @@ import io.taffrail.schema.RecordId;
 import io.taffrail.schema.RecordName;
 import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.SchemaType;
+import io.taffrail.schema.Subject;
 import io.taffrail.schema.format.InvalidSchema;
 import io.taffrail.schema.format.ParsedSchema;
 import io.taffrail.schema.format.SchemaParser;
@@ -16,12 +17,10 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import tools.jackson.databind.JsonNode;
 
@@ -29,6 +28,8 @@ import tools.jackson.databind.JsonNode;
  * Looks up schemas in the cluster's registry. A failed lookup is an error, never a missing schema.
  */
 public final class ClusterSchemas {
+
+    private static final String QUALIFIED = "?referenceFormat=qualified";
 
     private final Cluster cluster;
     private final Map<Integer, Optional<ParsedSchema>> byId = new HashMap<>();
@@ -48,7 +49,8 @@ public final class ClusterSchemas {
     /** The schema with that id. Empty if there is none, or the cluster has no known gateway. */
     public Optional<ParsedSchema> byId(int id) {
         return hasGateway()
-                ? byId.computeIfAbsent(id, _ -> find("/schemas/ids/" + id).map(this::parse))
+                ? byId.computeIfAbsent(
+                        id, _ -> find("/schemas/ids/" + id + QUALIFIED).map(this::parse))
                 : Optional.empty();
     }
 
@@ -59,7 +61,8 @@ public final class ClusterSchemas {
             return byId(header.id());
         }
         return hasGateway()
-                ? byGuid.computeIfAbsent(guid, _ -> find("/schemas/guids/" + guid).map(this::parse))
+                ? byGuid.computeIfAbsent(
+                        guid, _ -> find("/schemas/guids/" + guid + QUALIFIED).map(this::parse))
                 : Optional.empty();
     }
 
@@ -108,14 +111,6 @@ public final class ClusterSchemas {
                     "taffrail: Records with a schema id are not decoded, because no gateway was found. Specify one with --http.");
         }
         return isFound;
-    }
-
-    /** The names of all subjects that begin so. */
-    Set<String> subjects(String prefix) {
-        Set<String> names = new HashSet<>();
-        find("/subjects?subjectPrefix=" + encoded(prefix))
-                .ifPresent(list -> list.forEach(name -> names.add(name.asString(""))));
-        return names;
     }
 
     /** The newest schema of a subject, if it has one. */
@@ -167,8 +162,14 @@ public final class ClusterSchemas {
             if (known.containsKey(name)) {
                 continue;
             }
-            String version = "/versions/" + reference.path("version").asInt(0);
-            find("/subjects/" + encoded(reference.path("subject").asString("")) + version)
+            String version = "/versions/" + reference.path("version").asInt(0) + "?deleted=true";
+            // A schema that is fetched by id has no subject, so its references come qualified.
+            String context = Subject.parse(schema.path("subject").asString("")).context();
+            find("/subjects/"
+                            + encoded(
+                                    Subject.within(context, reference.path("subject").asString(""))
+                                            .text())
+                            + version)
                     .ifPresent(used -> {
                         addReferences(used, known);
                         known.put(name, used.path("schema").asString(""));

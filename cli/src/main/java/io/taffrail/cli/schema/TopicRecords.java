@@ -6,7 +6,6 @@ import io.taffrail.schema.RecordId;
 import io.taffrail.schema.format.GivenData;
 import io.taffrail.schema.format.Misfit;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,19 +23,12 @@ public record TopicRecords(
             new TopicRecords(Optional.empty(), Optional.empty(), false);
 
     public static TopicRecords of(ClusterSchemas schemas, String topic, boolean isCompacted) {
-        // One question is enough for most topics, which have no schema.
-        Set<String> subjects = schemas.subjects(topic + "-");
+        // The list of subjects omits aliases, so each subject is requested.
+        Optional<Numbered> keys = schemas.latest(topic + "-key");
         return new TopicRecords(
-                latest(schemas, subjects, topic + "-key"),
-                latest(schemas, subjects, topic + "-value"),
-                isCompacted
-                        && subjects.contains(topic + "-key")
-                        && schemas.versionCount(topic + "-key") > 1);
-    }
-
-    private static Optional<Numbered> latest(
-            ClusterSchemas schemas, Set<String> subjects, String subject) {
-        return subjects.contains(subject) ? schemas.latest(subject) : Optional.empty();
+                keys,
+                schemas.latest(topic + "-value"),
+                isCompacted && keys.isPresent() && schemas.versionCount(topic + "-key") > 1);
     }
 
     /**

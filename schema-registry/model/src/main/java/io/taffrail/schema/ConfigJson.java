@@ -40,11 +40,12 @@ public final class ConfigJson {
             }
         });
         String level = EntryCodec.text(value, LEVEL);
+        String alias = EntryCodec.text(value, "alias");
         JsonNode normalize = value.path("normalize");
         return new SubjectConfig(
                 level == null ? null : Compatibility.parse(level),
                 normalize.isBoolean() ? normalize.booleanValue() : null,
-                EntryCodec.text(value, "alias"),
+                alias == null || alias.isEmpty() ? null : alias,
                 further);
     }
 }

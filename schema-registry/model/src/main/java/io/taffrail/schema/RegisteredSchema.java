@@ -36,6 +36,20 @@ public record RegisteredSchema(
                 subject, version, id, type, text, references, metadata, ruleSet, true, nowMs);
     }
 
+    RegisteredSchema with(List<Reference> pinned) {
+        return new RegisteredSchema(
+                subject,
+                version,
+                id,
+                type,
+                text,
+                pinned,
+                metadata,
+                ruleSet,
+                isDeleted,
+                timestampMs);
+    }
+
     /** What makes it another schema when it changes. */
     public SchemaContent content() {
         return new SchemaContent(type, text, references, metadata, ruleSet);

@@ -30,6 +30,7 @@ public final class RegistryImage {
                     SchemaIds.EMPTY,
                     HashTreePMap.empty(),
                     HashTreePMap.empty(),
+                    TreePSet.empty(),
                     TreePSet.empty());
 
     /** Stands for the whole registry among the names that have settings. */
@@ -41,12 +42,17 @@ public final class RegistryImage {
     private final HashPMap<String, Mode> modes;
     private final TreePSet<String> contexts;
 
+    /** The subjects that have or had {@link LatestReferences}. */
+    private final TreePSet<String> usersOfLatest;
+
     private RegistryImage(
             TreePMap<String, TreePMap<Integer, RegisteredSchema>> subjects,
             SchemaIds ids,
             HashPMap<String, SubjectConfig> configs,
             HashPMap<String, Mode> modes,
-            TreePSet<String> contexts) {
+            TreePSet<String> contexts,
+            TreePSet<String> usersOfLatest) {
+        this.usersOfLatest = usersOfLatest;
         this.subjects = subjects;
         this.ids = ids;
         this.configs = configs;
@@ -56,25 +62,43 @@ public final class RegistryImage {
 
     public RegistryImage evolve(RegistryEntry entry) {
         return switch (entry) {
-            case SchemaWritten(RegisteredSchema schema) -> with(schema);
-            case SchemaRemoved(String subject, int version) -> without(subject, version);
+            case SchemaWritten(RegisteredSchema schema) -> written(schema);
+            case SchemaRemoved(String subject, int version) ->
+                    without(subject, version).repinned(subject, null);
             case SubjectDeleted(String subject, int lastVersion) -> deleted(subject, lastVersion);
-            case SubjectCleared(String subject) -> cleared(subject);
+            case SubjectCleared(String subject) -> cleared(subject).repinned(null, null);
             case ConfigWritten(String subject, SubjectConfig config) ->
                     new RegistryImage(
-                            subjects, ids, change(configs, subject, config), modes, contexts);
+                            subjects,
+                            ids,
+                            change(configs, subject, config),
+                            modes,
+                            contexts,
+                            usersOfLatest);
             case ModeWritten(String subject, Mode mode) ->
                     new RegistryImage(
-                            subjects, ids, configs, change(modes, subject, mode), contexts);
+                            subjects,
+                            ids,
+                            configs,
+                            change(modes, subject, mode),
+                            contexts,
+                            usersOfLatest);
             case ContextWritten(String context, boolean isRemoved) ->
                     new RegistryImage(
                             subjects,
                             ids,
                             configs,
                             modes,
-                            isRemoved ? contexts.minus(context) : contexts.plus(context));
+                            isRemoved ? contexts.minus(context) : contexts.plus(context),
+                            usersOfLatest);
             case IdsReserved(var lastIds) ->
-                    new RegistryImage(subjects, ids.reserve(lastIds), configs, modes, contexts);
+                    new RegistryImage(
+                            subjects,
+                            ids.reserve(lastIds),
+                            configs,
+                            modes,
+                            contexts,
+                            usersOfLatest);
             case Other _ -> this;
         };
     }
@@ -83,6 +107,31 @@ public final class RegistryImage {
             HashPMap<String, T> of, @Nullable String subject, @Nullable T value) {
         String name = subject == null ? ALL : subject;
         return value == null ? of.minus(name) : of.plus(name, value);
+    }
+
+    private RegistryImage written(RegisteredSchema schema) {
+        boolean isMoved =
+                schema.isDeleted() && !versions(schema.subject()).containsKey(schema.version());
+        return with(LatestReferences.pin(this, schema))
+                .repinned(schema.subject(), isMoved ? schema : null);
+    }
+
+    /**
+     * @param changed the subject whose versions have changed; null for any
+     */
+    private RegistryImage repinned(@Nullable String changed, @Nullable RegisteredSchema moved) {
+        RegistryImage next = this;
+        for (String subject : usersOfLatest) {
+            for (RegisteredSchema each : versions(subject).values()) {
+                if (changed == null
+                        || each.references().stream()
+                                .anyMatch(used -> used.subjectFrom(subject).equals(changed))) {
+                    RegisteredSchema pinned = LatestReferences.repin(this, each, moved);
+                    next = pinned.equals(each) ? next : next.with(pinned);
+                }
+            }
+        }
+        return next;
     }
 
     private RegistryImage with(RegisteredSchema schema) {
@@ -94,7 +143,10 @@ public final class RegistryImage {
                 rest.ids.with(schema),
                 configs,
                 modes,
-                contexts);
+                contexts,
+                LatestReferences.hasAny(schema)
+                        ? usersOfLatest.plus(schema.subject())
+                        : usersOfLatest);
     }
 
     private RegistryImage without(String subject, int version) {
@@ -109,7 +161,8 @@ public final class RegistryImage {
                 ids.without(known),
                 configs,
                 modes,
-                contexts);
+                contexts,
+                usersOfLatest);
     }
 
     private RegistryImage deleted(String subject, int lastVersion) {
@@ -197,11 +250,17 @@ public final class RegistryImage {
 
     /** The id that this content has in a context, or null. */
     public @Nullable Integer idOf(String context, SchemaContent content) {
-        return ids.idOf(context, content.guid());
+        return ids.idsOf(context, content.guid()).stream()
+                .filter(id ->
+                        schema(context, id) instanceof RegisteredSchema known
+                                && known.content().isSameAs(content))
+                .findFirst()
+                .orElse(null);
     }
 
+    /** The lowest id with that GUID, or null. */
     public @Nullable Integer idOf(String context, java.util.UUID guid) {
-        return ids.idOf(context, guid);
+        return ids.idsOf(context, guid).stream().findFirst().orElse(null);
     }
 
     /** The highest id that any schema of the context has or had; 0 for none. */
@@ -214,22 +273,37 @@ public final class RegistryImage {
         return ids.lastIds();
     }
 
-    /** The schemas that use that version of a subject, deleted ones left out. */
+    /** The schemas that refer to that version of a subject, including soft-deleted ones. */
     public List<RegisteredSchema> usersOf(RegisteredSchema used) {
         return subjects.values().stream()
                 .flatMap(versions -> versions.values().stream())
-                .filter(schema -> !schema.isDeleted() && uses(schema, used))
+                .filter(schema ->
+                        schema.references().stream()
+                                .anyMatch(reference ->
+                                        reference.version() == used.version()
+                                                && reference
+                                                        .subjectFrom(schema.subject())
+                                                        .equals(used.subject())))
                 .toList();
     }
 
-    private boolean uses(RegisteredSchema schema, RegisteredSchema used) {
-        String context = Subject.parse(schema.subject()).context();
-        return schema.references().stream()
-                .anyMatch(reference ->
-                        reference.version() == used.version()
-                                && Subject.within(context, reference.subject())
-                                        .text()
-                                        .equals(used.subject()));
+    /** The subject that a name stands for: its alias, or else itself. */
+    public String resolve(String subject) {
+        SubjectConfig config = configs.get(subject);
+        String alias = config == null || subject.isEmpty() ? null : config.alias();
+        return alias == null
+                ? subject
+                : Subject.within(Subject.parse(subject).context(), alias).text();
+    }
+
+    /** The subjects of a context that have a mode of their own. */
+    public List<String> subjectsWithMode(String context) {
+        return modes.keySet().stream()
+                .map(Subject::parse)
+                .filter(each -> each.context().equals(context) && !each.name().isEmpty())
+                .map(Subject::text)
+                .sorted()
+                .toList();
     }
 
     /** The contexts that have or had subjects, without the default one. */

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,25 @@ public record SchemaContent(
         references = List.copyOf(references);
     }
 
-    /** The same in every registry: a hash of the content. */
+    /** Whether both are the same schema, however their references were pinned. */
+    public boolean isSameAs(SchemaContent other) {
+        return hasDefinitionOf(other)
+                && Objects.equals(metadata, other.metadata)
+                && Objects.equals(ruleSet, other.ruleSet);
+    }
+
+    /** The same, apart from metadata and rules. */
+    public boolean hasDefinitionOf(SchemaContent other) {
+        return type == other.type && text.equals(other.text) && pinned().equals(other.pinned());
+    }
+
+    private List<Reference> pinned() {
+        return references.stream()
+                .map(each -> new Reference(each.name(), each.subject(), each.version()))
+                .toList();
+    }
+
+    /** A hash that does not cover the type. Record headers contain it, so it must never change. */
     public UUID guid() {
         try {
             MessageDigest hash = MessageDigest.getInstance("MD5");
@@ -28,7 +47,8 @@ public record SchemaContent(
             for (Reference reference : references) {
                 hash.update(bytes(reference.name()));
                 hash.update(bytes(reference.subject()));
-                hash.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, reference.version()));
+                hash.update(
+                        ByteBuffer.allocate(Integer.BYTES).putInt(0, reference.storedVersion()));
             }
             update(hash, metadata);
             update(hash, ruleSet);

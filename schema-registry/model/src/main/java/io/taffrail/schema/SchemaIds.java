@@ -16,7 +16,7 @@ final class SchemaIds {
             new SchemaIds(HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty());
 
     private final HashPMap<ContextId, TreePSet<Place>> places;
-    private final HashPMap<ContextGuid, Integer> byContent;
+    private final HashPMap<ContextGuid, TreePSet<Integer>> byContent;
     private final HashPMap<String, Integer> lastIds;
 
     private record ContextId(String context, int id) {}
@@ -37,7 +37,7 @@ final class SchemaIds {
 
     private SchemaIds(
             HashPMap<ContextId, TreePSet<Place>> places,
-            HashPMap<ContextGuid, Integer> byContent,
+            HashPMap<ContextGuid, TreePSet<Integer>> byContent,
             HashPMap<String, Integer> lastIds) {
         this.places = places;
         this.byContent = byContent;
@@ -48,9 +48,10 @@ final class SchemaIds {
         String context = Subject.parse(schema.subject()).context();
         var id = new ContextId(context, schema.id());
         TreePSet<Place> known = places.getOrDefault(id, TreePSet.empty());
+        var guid = new ContextGuid(context, schema.content().guid());
         return new SchemaIds(
                 places.plus(id, known.plus(new Place(schema.subject(), schema.version()))),
-                byContent.plus(new ContextGuid(context, schema.content().guid()), schema.id()),
+                byContent.plus(guid, idsOf(context, guid.guid()).plus(schema.id())),
                 lastIds.plus(context, Math.max(lastId(context), schema.id())));
     }
 
@@ -60,12 +61,15 @@ final class SchemaIds {
         TreePSet<Place> left =
                 places.getOrDefault(id, TreePSet.empty())
                         .minus(new Place(schema.subject(), schema.version()));
-        return left.isEmpty()
-                ? new SchemaIds(
-                        places.minus(id),
-                        byContent.minus(new ContextGuid(context, schema.content().guid())),
-                        lastIds)
-                : new SchemaIds(places.plus(id, left), byContent, lastIds);
+        if (!left.isEmpty()) {
+            return new SchemaIds(places.plus(id, left), byContent, lastIds);
+        }
+        var guid = new ContextGuid(context, schema.content().guid());
+        TreePSet<Integer> others = idsOf(context, guid.guid()).minus(schema.id());
+        return new SchemaIds(
+                places.minus(id),
+                others.isEmpty() ? byContent.minus(guid) : byContent.plus(guid, others),
+                lastIds);
     }
 
     SchemaIds reserve(Map<String, Integer> reserved) {
@@ -85,8 +89,9 @@ final class SchemaIds {
         return known.isEmpty() ? null : known.first();
     }
 
-    @Nullable Integer idOf(String context, UUID guid) {
-        return byContent.get(new ContextGuid(context, guid));
+    /** Imports, and schemas that differ only in their type, give a GUID several ids. */
+    TreePSet<Integer> idsOf(String context, UUID guid) {
+        return byContent.getOrDefault(new ContextGuid(context, guid), TreePSet.empty());
     }
 
     int lastId(String context) {

@@ -32,7 +32,7 @@ final class SchemaJson {
                         .addObject()
                         .put("name", reference.name())
                         .put("subject", reference.subject())
-                        .put("version", reference.version());
+                        .put("version", reference.storedVersion());
             }
         }
         put(value, "metadata", schema.metadata());

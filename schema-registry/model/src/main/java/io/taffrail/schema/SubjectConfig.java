@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param compatibility the rule for new versions
  * @param normalize whether schemas are normalized before they are compared and stored
  * @param alias the subject that is meant where this one is named
- * @param further members that this registry keeps and shows, as JSON by their names
+ * @param further the other settings, as JSON by their names
  */
 public record SubjectConfig(
         @Nullable Compatibility compatibility,

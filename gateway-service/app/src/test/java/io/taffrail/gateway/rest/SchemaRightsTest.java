@@ -3,9 +3,13 @@ package io.taffrail.gateway.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.SecuredGateway;
+import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.config.SchemaConfigs;
+import io.taffrail.kernel.metadata.ConfigResource;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -70,6 +74,92 @@ class SchemaRightsTest {
                         SecuredGateway.basic("clerk"));
 
         assertThat(response.body()).contains("42206").doesNotContain("payroll");
+    }
+
+    @Test
+    void aTopicCoversTheSubjectsThatAreNamedAfterItAndARecord() throws Exception {
+        assertThat(asClerk("POST", "/subjects/orders-shop.Added", record("shop.Added", "a")))
+                .contains("40401");
+        assertThat(
+                        asClerk(
+                                "POST",
+                                "/subjects/orders-shop.Added/versions",
+                                record("shop.Added", "a")))
+                .contains("\"version\":1");
+        assertThat(
+                        asClerk(
+                                "POST",
+                                "/subjects/orders-shop.Added/versions",
+                                record("shop.Added", "b")))
+                .contains("\"version\":2");
+        assertThat(asClerk("GET", "/subjects", "")).contains("orders-shop.Added");
+        assertThat(post("\"subject\":\"orders-shop.Added\"").body())
+                .doesNotContain("\"error_code\":403");
+
+        register("orders-eu", record("Region", "a"));
+        assertThat(asClerk("GET", "/subjects/orders-eu/versions", ""))
+                .contains("\"error_code\":403");
+        for (String subject :
+                List.of("orders-eu", "orders-us", "orders-eu-value", "orders-eu-shop.Added")) {
+            assertThat(
+                            asClerk(
+                                    "POST",
+                                    "/subjects/" + subject + "/versions",
+                                    record("shop.Added", "a")))
+                    .contains("\"error_code\":403");
+        }
+    }
+
+    @Test
+    void aTopicThatNamesSubjectsByRecordMayCreateThemButNotEvolveThem() throws Exception {
+        String path = "/subjects/shop.Paid/versions";
+        assertThat(asClerk("POST", path, record("shop.Paid", "a"))).contains("\"error_code\":403");
+
+        secured.gateway().cluster().addTopic("events", 1);
+        secured.gateway()
+                .cluster()
+                .alterConfigs(
+                        ConfigResource.topic("events"),
+                        List.of(
+                                new ConfigChange(
+                                        SchemaConfigs.VALUE_STRATEGY, "RecordNameStrategy")))
+                .join();
+        secured.allow("clerk", Operation.WRITE, ResourceKind.TOPIC, "events");
+
+        assertThat(asClerk("POST", path, record("shop.Paid", "a"))).contains("\"version\":1");
+        assertThat(asClerk("POST", path, record("shop.Paid", "a"))).contains("\"version\":1");
+        assertThat(asClerk("POST", path, record("shop.Paid", "b"))).contains("\"error_code\":403");
+    }
+
+    @Test
+    void choosingAnIdRequiresPermissionOnTheCluster() throws Exception {
+        secured.allow("clerk", Operation.ALL, ResourceKind.TOPIC, "imports");
+        assertThat(asClerk("PUT", "/mode/imports-value", "{'mode':'IMPORT'}")).contains("IMPORT");
+
+        assertThat(
+                        asClerk(
+                                "POST",
+                                "/subjects/imports-value/versions",
+                                "{'schema':{'type':'int'},'id':500}"))
+                .contains("\"error_code\":403")
+                .containsIgnoringCase("cluster");
+    }
+
+    private static String record(String name, String field) {
+        return "{'type':'record','name':'%s','fields':[{'name':'%s','type':'int','default':0}]}"
+                .formatted(name, field);
+    }
+
+    private static String asClerk(String method, String path, String body) throws Exception {
+        return secured.send(
+                        method,
+                        path,
+                        body.replace('\'', '"'),
+                        "Authorization",
+                        SecuredGateway.basic("clerk"),
+                        "Content-Type",
+                        "application/json")
+                .body();
     }
 
     private static void register(String subject, String body) throws Exception {

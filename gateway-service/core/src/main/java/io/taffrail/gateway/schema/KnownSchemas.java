@@ -34,8 +34,9 @@ public interface KnownSchemas {
     void catchUp();
 
     /**
-     * The newest schema of a subject, or none when it has no schema. Refused as long as it is not
-     * known which: a record would be stored without the schema that its readers expect.
+     * The newest schema of a subject or its alias, or none when it has no schema. Refused as long
+     * as it is not known which: a record would be stored without the schema that its readers
+     * expect.
      */
     Answer<Optional<KnownSchema>> latest(String subject);
 
@@ -67,6 +68,15 @@ public interface KnownSchemas {
 
     /** The schema for an id in the keys or values of a topic, or null. Waits like {@link #byId}. */
     @Nullable RelatedSchema inTopic(String topic, boolean isKey, int id);
+
+    /**
+     * Whether the permissions on a topic cover a subject that is named after a record type.
+     *
+     * @param added the schema to register, or null to read the subject
+     */
+    default boolean belongsTo(String topic, String subject, @Nullable ParsedSchema added) {
+        return false;
+    }
 
     /** Registers a schema under a subject, unless it is there already. Waits for the log. */
     Answer<KnownSchema> register(String subject, SchemaType type, String text);

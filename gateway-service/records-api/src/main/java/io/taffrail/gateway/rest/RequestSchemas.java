@@ -133,7 +133,7 @@ public final class RequestSchemas {
             return chosen(subject(isKey, named, schema.schema()), schema);
         }
         String subject = subject(isKey, named, null);
-        require(Operation.DESCRIBE, subject);
+        require(Operation.DESCRIBE, subject, null);
         Optional<KnownSchema> found =
                 ReadEndpoint.orProblem(
                         version == null
@@ -164,7 +164,7 @@ public final class RequestSchemas {
             throw invalid("the schema cannot be parsed: " + e.getMessage());
         }
         String subject = subject(isKey, named, parsed);
-        require(Operation.WRITE, subject);
+        require(Operation.WRITE, subject, parsed);
         if (caller.scope() != null) {
             throw new ProblemException(
                     Problem.of(
@@ -188,11 +188,11 @@ public final class RequestSchemas {
     }
 
     /** A subject has the permissions of its topic. */
-    private void require(Operation operation, String subject) {
+    private void require(Operation operation, String subject, @Nullable ParsedSchema added) {
         String owner = TopicSubjects.topicOf(subject);
         Rejected objection =
                 owner.equals(topic) ? null : caller.objection(operation, ResourceKind.TOPIC, owner);
-        if (objection != null) {
+        if (objection != null && !schemas.belongsTo(topic, subject, added)) {
             throw new ProblemException(Problem.of(objection));
         }
     }

@@ -5,6 +5,7 @@ import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.rules.Change;
 import io.taffrail.schema.rules.Change.Decision;
 import io.taffrail.schema.rules.Refusal;
+import io.taffrail.schema.rules.StableIds;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -33,7 +34,7 @@ final class PendingChange<T> {
     /** What is to be written for it. The outcome is told when that and all before it is written. */
     List<RegistryEntry> decide(RegistryImage image, long nowMs) {
         try {
-            Decision<T> decision = change.decide(image, nowMs);
+            Decision<T> decision = StableIds.decide(change, image, nowMs);
             outcome = new Outcome.Done<>(decision.answer());
             return decision.entries();
         } catch (Refusal refusal) {

@@ -9,9 +9,12 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
+import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.rules.Change;
 import io.taffrail.schema.rules.Refusal;
+import io.taffrail.schema.rules.StableIds;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -128,9 +131,15 @@ public final class Registry implements AutoCloseable {
                         + " yet: check that its leader is up");
     }
 
+    /** See {@link SubjectTopics#of}. */
+    public List<String> topicsOf(
+            String subject, boolean mayBeShared, @Nullable RegisteredSchema added) {
+        return SubjectTopics.of(known(), metadata.image(), subject, mayBeShared, added);
+    }
+
     /** What a change would return now. Nothing is written. */
     public <T> T validate(RegistryImage current, Change<T> change) {
-        return change.decide(current, clock.nowMs()).answer();
+        return StableIds.decide(change, current, clock.nowMs()).answer();
     }
 
     /**

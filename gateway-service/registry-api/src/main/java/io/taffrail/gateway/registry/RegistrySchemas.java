@@ -10,7 +10,8 @@ import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.Subject;
-import io.taffrail.schema.SubjectConfig;
+import io.taffrail.schema.format.ParsedSchema;
+import io.taffrail.schema.rules.Change;
 import io.taffrail.schema.rules.Parsing;
 import io.taffrail.schema.rules.Refusal;
 import io.taffrail.schema.rules.Registration;
@@ -26,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,14 +40,25 @@ public final class RegistrySchemas implements KnownSchemas {
     private final Registry registry;
     private final Parsing parsing;
 
-    /** By id. What an id means never changes, and a deleted schema still reads its records. */
-    private final ConcurrentHashMap<Integer, KnownSchema> byId = new ConcurrentHashMap<>();
+    /** Replaced with the image, because an import can reuse a permanently deleted id. */
+    private volatile Lookups lookups = new Lookups(RegistryImage.EMPTY);
 
-    /** The lookups of {@link #inTopic} in one image. */
-    private volatile Relations relations =
-            new Relations(RegistryImage.EMPTY, new ConcurrentHashMap<>());
+    private record Lookups(
+            RegistryImage image,
+            Map<Place, KnownSchema> parsed,
+            Map<Integer, KnownSchema> byId,
+            Map<Use, Optional<RelatedSchema>> related) {
 
-    private record Relations(RegistryImage image, Map<Use, Optional<RelatedSchema>> found) {}
+        Lookups(RegistryImage image) {
+            this(
+                    image,
+                    new ConcurrentHashMap<>(),
+                    new ConcurrentHashMap<>(),
+                    new ConcurrentHashMap<>());
+        }
+    }
+
+    private record Place(String subject, int version) {}
 
     private record Use(String topic, boolean isKey, int id) {}
 
@@ -75,7 +88,8 @@ public final class RegistrySchemas implements KnownSchemas {
     public Answer<Optional<KnownSchema>> latest(String subject) {
         return answer(() -> {
             RegistryImage image = registry.known();
-            return Optional.ofNullable(image.latest(subject)).map(each -> known(image, each));
+            return Optional.ofNullable(image.latest(image.resolve(subject)))
+                    .map(each -> known(image, each));
         });
     }
 
@@ -83,7 +97,7 @@ public final class RegistrySchemas implements KnownSchemas {
     public Answer<Optional<KnownSchema>> version(String subject, int version) {
         return answer(() -> {
             RegistryImage image = registry.current();
-            return Optional.ofNullable(image.versions(subject).get(version))
+            return Optional.ofNullable(image.versions(image.resolve(subject)).get(version))
                     .map(each -> known(image, each));
         });
     }
@@ -93,7 +107,7 @@ public final class RegistrySchemas implements KnownSchemas {
         return answer(() -> {
             RegistryImage image = registry.known();
             SortedMap<Integer, KnownSchema> versions = new TreeMap<>();
-            image.versions(subject).values().stream()
+            image.versions(image.resolve(subject)).values().stream()
                     .filter(each -> !each.isDeleted())
                     .forEach(each -> versions.put(each.version(), known(image, each)));
             return versions;
@@ -103,7 +117,11 @@ public final class RegistrySchemas implements KnownSchemas {
     @Override
     public boolean hasDeletedVersions(String subject) {
         return answer(() ->
-                        registry.known().versions(subject).values().stream()
+                        registry
+                                .known()
+                                .versions(registry.known().resolve(subject))
+                                .values()
+                                .stream()
                                 .anyMatch(each -> each.isDeleted()))
                 .fold(isFound -> isFound, _ -> true);
     }
@@ -119,18 +137,16 @@ public final class RegistrySchemas implements KnownSchemas {
     }
 
     private static boolean isOf(RegistryImage image, String subject, int id) {
-        SubjectConfig config = image.config(subject);
-        String alias = config == null ? null : config.alias();
-        return image.versions(subject).values().stream().anyMatch(each -> each.id() == id)
-                || alias != null
-                        && image.versions(alias).values().stream()
-                                .anyMatch(each -> each.id() == id);
+        return Stream.of(subject, image.resolve(subject))
+                .flatMap(name -> image.versions(name).values().stream())
+                .anyMatch(each -> each.id() == id);
     }
 
     @Override
     public @Nullable KnownSchema byId(int id) {
-        KnownSchema found = byId.get(id);
-        return found == null ? find(image -> known(image, id, null), Objects::nonNull) : found;
+        return find(
+                image -> lookups(image).byId().computeIfAbsent(id, _ -> known(image, id, null)),
+                Objects::nonNull);
     }
 
     @Override
@@ -160,18 +176,22 @@ public final class RegistrySchemas implements KnownSchemas {
     }
 
     private @Nullable RelatedSchema related(RegistryImage image, Use use) {
-        Relations known = relations;
-        if (known.image() != image || known.found().size() >= REMEMBERED_MAX) {
-            known = new Relations(image, new ConcurrentHashMap<>());
-            relations = known;
+        return lookups(image).related().computeIfAbsent(use, _ -> closest(image, use)).orElse(null);
+    }
+
+    private Lookups lookups(RegistryImage image) {
+        Lookups known = lookups;
+        if (known.image() != image
+                || Math.max(known.parsed().size(), known.related().size()) >= REMEMBERED_MAX) {
+            known = new Lookups(image);
+            lookups = known;
         }
-        return known.found().computeIfAbsent(use, _ -> closest(image, use)).orElse(null);
+        return known;
     }
 
     /** Each context has its own ids, so an id can mean several schemas. */
     private Optional<RelatedSchema> closest(RegistryImage image, Use use) {
-        SubjectConfig config = image.config(Affinity.subject(use.topic(), use.isKey()));
-        String alias = config == null ? null : config.alias();
+        String alias = image.resolve(Affinity.subject(use.topic(), use.isKey()));
         RegisteredSchema closest = null;
         Affinity best = Affinity.NONE;
         for (String context : SchemaLookup.contexts(image)) {
@@ -217,32 +237,61 @@ public final class RegistrySchemas implements KnownSchemas {
     }
 
     private KnownSchema known(RegistryImage image, RegisteredSchema schema) {
-        KnownSchema found = byId.get(schema.id());
-        if (found != null && Subject.parse(schema.subject()).isInDefaultContext()) {
-            return found;
-        }
-        var parsed = new KnownSchema(schema.id(), parsing.parse(image, schema));
-        if (byId.size() >= REMEMBERED_MAX) {
-            byId.clear();
-        }
-        if (Subject.parse(schema.subject()).isInDefaultContext()) {
-            byId.put(schema.id(), parsed);
-        }
-        return parsed;
+        return lookups(image)
+                .parsed()
+                .computeIfAbsent(
+                        new Place(schema.subject(), schema.version()),
+                        _ -> new KnownSchema(schema.id(), parsing.parse(image, schema)));
     }
 
     @Override
     public Answer<KnownSchema> register(String subject, SchemaType type, String text) {
         return answer(() -> {
-            RegisteredSchema schema =
-                    registry.change(
-                            new Registration(
-                                    parsing,
-                                    Subject.parse(subject),
-                                    SchemaRequest.of(type, text),
-                                    false));
-            return known(registry.image(), schema);
+            Change<RegisteredSchema> registration = registration(subject, type, text);
+            RegisteredSchema schema = registry.change(registration);
+            return new KnownSchema(schema.id(), parsing.parse(registry.image(), schema));
         });
+    }
+
+    /** The caller's permission is for this subject, so its alias gets no new version. */
+    private Change<RegisteredSchema> registration(String subject, SchemaType type, String text) {
+        return (image, nowMs) -> {
+            String target = image.resolve(subject);
+            Change.Decision<RegisteredSchema> decision =
+                    new Registration(
+                                    parsing,
+                                    Subject.parse(target),
+                                    SchemaRequest.of(type, text),
+                                    false)
+                            .decide(image, nowMs);
+            if (!target.equals(subject) && !decision.entries().isEmpty()) {
+                throw Refusal.notPermitted(
+                        "subject "
+                                + subject
+                                + " is an alias: register the schema under "
+                                + target
+                                + " first");
+            }
+            return decision;
+        };
+    }
+
+    @Override
+    public boolean belongsTo(String topic, String subject, @Nullable ParsedSchema added) {
+        try {
+            return registry.topicsOf(subject, true, null).contains(topic)
+                    && (added == null
+                            || registry.topicsOf(
+                                            subject,
+                                            true,
+                                            registry.validate(
+                                                    registry.current(),
+                                                    registration(
+                                                            subject, added.type(), added.text())))
+                                    .contains(topic));
+        } catch (Refusal e) {
+            return false;
+        }
     }
 
     private static <T> Answer<T> answer(Supplier<T> question) {

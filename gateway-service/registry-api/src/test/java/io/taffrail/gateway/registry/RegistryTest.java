@@ -3,20 +3,24 @@ package io.taffrail.gateway.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.Subject;
+import io.taffrail.schema.SubjectConfig;
 import io.taffrail.schema.rules.Deletions;
 import io.taffrail.schema.rules.Refusal;
 import io.taffrail.schema.rules.Registration;
 import io.taffrail.schema.rules.SchemaRequest;
+import io.taffrail.schema.rules.SettingChanges;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -192,5 +196,22 @@ class RegistryTest {
         register(one, "orders-value", "\"int\"");
 
         assertThat(other.registry().current().hasSubject("orders-value")).isTrue();
+    }
+
+    @Test
+    void anAliasGivesATopicTheSchemasOfAnotherSubject() {
+        RegisteredSchema shared = register(one, "shared", "\"int\"");
+        one.registry()
+                .change(
+                        SettingChanges.config(
+                                "orders-value", new SubjectConfig(null, null, "shared", Map.of())));
+        var schemas = new RegistrySchemas(one.registry(), one.parsing());
+
+        assertThat(schemas.latest("orders-value"))
+                .isEqualTo(Answer.of(Optional.of(schemas.byId(shared.id()))));
+        assertThat(schemas.register("orders-value", SchemaType.AVRO, "\"int\""))
+                .isInstanceOf(Answer.Given.class);
+        assertThat(schemas.register("orders-value", SchemaType.AVRO, "\"long\""))
+                .isInstanceOf(Answer.Refused.class);
     }
 }

@@ -1,12 +1,15 @@
 package io.taffrail.schema.rules;
 
 import io.taffrail.schema.Compatibility;
+import io.taffrail.schema.DataContract;
 import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.SchemaType;
+import io.taffrail.schema.SubjectConfig;
 import io.taffrail.schema.format.ParsedSchema;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Whether a schema may follow others. */
 public final class Comparison {
@@ -20,13 +23,22 @@ public final class Comparison {
     /**
      * What speaks against it; empty when nothing does.
      *
-     * @param before the versions that it follows, the oldest first
+     * @param versions that it follows, the oldest first; only those of its group are compared
      */
     public List<String> objections(
             RegistryImage image,
             ParsedSchema next,
-            List<RegisteredSchema> before,
-            Compatibility level) {
+            DataContract contract,
+            List<RegisteredSchema> versions,
+            SubjectConfig config) {
+        Compatibility level =
+                Objects.requireNonNullElse(config.compatibility(), Scope.DEFAULT_COMPATIBILITY);
+        String group = contract.group(config);
+        List<RegisteredSchema> before =
+                versions.stream()
+                        .filter(each -> Objects.equals(group, DataContract.of(each).group(config)))
+                        .toList();
+
         if (level == Compatibility.NONE || before.isEmpty()) {
             return List.of();
         }

@@ -36,7 +36,7 @@ public final class Deletions {
                 throw Refusal.versionDeleted(subject, schema.version());
             }
             requireWritable(image, subject);
-            requireUnused(image, schema);
+            requireUnused(image, List.of(schema));
             if (isPermanent) {
                 if (!schema.isDeleted()) {
                     throw Refusal.versionNotDeleted(subject, schema.version());
@@ -83,7 +83,7 @@ public final class Deletions {
             requireWritable(image, subject);
             List<RegisteredSchema> versions =
                     all.stream().filter(each -> isPermanent || !each.isDeleted()).toList();
-            versions.forEach(each -> requireUnused(image, each));
+            requireUnused(image, versions);
             List<Integer> answer = versions.stream().map(RegisteredSchema::version).toList();
             if (isPermanent) {
                 if (!isDeleted) {
@@ -92,7 +92,8 @@ public final class Deletions {
                 return new Decision<>(removal(image, versions), answer);
             }
             List<RegistryEntry> entries = new ArrayList<>();
-            entries.add(new SubjectDeleted(subject, answer.getLast()));
+            // Compaction keeps only this record, so it must cover what earlier ones deleted.
+            entries.add(new SubjectDeleted(subject, image.versions(subject).lastKey()));
             entries.addAll(withoutSettings(image, subject));
             return new Decision<>(entries, answer);
         };
@@ -123,12 +124,16 @@ public final class Deletions {
         }
     }
 
-    private static void requireUnused(RegistryImage image, RegisteredSchema schema) {
-        // Ids, because the caller may not be authorized to describe the subjects.
-        List<Integer> users =
-                image.usersOf(schema).stream().map(RegisteredSchema::id).distinct().toList();
-        if (!users.isEmpty()) {
-            throw Refusal.referenced(schema.subject(), schema.version(), users);
+    /** {@link StableIds} also protects the references of soft-deleted schemas from removal. */
+    private static void requireUnused(RegistryImage image, List<RegisteredSchema> deleted) {
+        for (RegisteredSchema schema : deleted) {
+            List<RegisteredSchema> users =
+                    image.usersOf(schema).stream()
+                            .filter(user -> !user.isDeleted() && !deleted.contains(user))
+                            .toList();
+            if (!users.isEmpty()) {
+                throw Refusal.referenced(schema.subject(), schema.version(), users, false);
+            }
         }
     }
 

@@ -9,9 +9,11 @@ import io.taffrail.schema.format.InvalidSchema;
 import io.taffrail.schema.format.ParsedSchema;
 import io.taffrail.schema.format.SchemaSource;
 import io.taffrail.schema.format.SchemaSource.NamedText;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Parses schemas together with those that they refer to. */
 public final class Parsing {
@@ -63,7 +65,7 @@ public final class Parsing {
 
     private static SchemaSource source(RegistryImage image, String context, SchemaContent content) {
         Map<String, NamedText> known = new LinkedHashMap<>();
-        gather(image, context, content.references(), known);
+        gather(image, context, content.references(), known, new HashSet<>());
         return new SchemaSource(content.type(), content.text(), List.copyOf(known.values()));
     }
 
@@ -77,22 +79,20 @@ public final class Parsing {
             RegistryImage image,
             String context,
             List<Reference> references,
-            Map<String, NamedText> known) {
+            Map<String, NamedText> known,
+            Set<RegisteredSchema> enclosing) {
         for (Reference reference : references) {
             if (known.containsKey(reference.name())) {
                 continue;
             }
-            if (known.size() >= REFERENCES_MAX) {
+            if (known.size() + enclosing.size() >= REFERENCES_MAX) {
                 throw Refusal.invalidSchema(
                         "the schema has more than "
                                 + REFERENCES_MAX
                                 + " direct and indirect references: split it");
             }
             Subject subject = Subject.within(context, reference.subject());
-            RegisteredSchema used =
-                    reference.version() < 1
-                            ? image.latest(subject.text())
-                            : image.versions(subject.text()).get(reference.version());
+            RegisteredSchema used = image.versions(subject.text()).get(reference.version());
             if (used == null) {
                 throw Refusal.invalidSchema(
                         "No schema reference found for subject \""
@@ -101,7 +101,16 @@ public final class Parsing {
                                 + reference.version()
                                 + ": register it first");
             }
-            gather(image, subject.context(), used.references(), known);
+            if (!enclosing.add(used)) {
+                throw Refusal.invalidSchema(
+                        "version "
+                                + used.version()
+                                + " of subject "
+                                + subject
+                                + " refers to itself: use a version without that cycle");
+            }
+            gather(image, subject.context(), used.references(), known, enclosing);
+            enclosing.remove(used);
             known.put(reference.name(), new NamedText(reference.name(), used.text()));
         }
     }

@@ -1,5 +1,8 @@
 package io.taffrail.schema.rules;
 
+import io.taffrail.schema.RegisteredSchema;
+import java.util.List;
+
 /** A request that the registry refuses. It has no stack trace. */
 public final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -22,6 +25,7 @@ public final class Refusal extends RuntimeException {
     private static final int REFERENCED = 42206;
     private static final int INVALID_SUBJECT = 42208;
     private static final int TOO_LARGE = 42209;
+    private static final int INVALID_RULE_SET = 42210;
     private static final int CONTEXT_NOT_EMPTY = 42211;
     private static final int STORE = 50001;
     private static final int TIMEOUT = 50002;
@@ -139,11 +143,17 @@ public final class Refusal extends RuntimeException {
                         + " FORWARD");
     }
 
-    static Refusal notPermitted(String why) {
+    public static Refusal invalidRuleSet(String why) {
+        return new Refusal(INVALID_RULE_SET, why);
+    }
+
+    public static Refusal notPermitted(String why) {
         return new Refusal(NOT_PERMITTED, why);
     }
 
-    static Refusal referenced(String subject, int version, Object users) {
+    /** Names ids, because the caller may not be authorized to describe the subjects. */
+    static Refusal referenced(
+            String subject, int version, List<RegisteredSchema> users, boolean isPermanent) {
         return new Refusal(
                 REFERENCED,
                 "One or more references exist to the schema {subject="
@@ -151,8 +161,9 @@ public final class Refusal extends RuntimeException {
                         + ",version="
                         + version
                         + "}: delete the schemas with the ids "
-                        + users
-                        + " first; /schemas/ids/{id}/versions lists their subjects");
+                        + users.stream().map(RegisteredSchema::id).distinct().toList()
+                        + (isPermanent ? " permanently" : "")
+                        + " first; /schemas/ids/{id}/versions?deleted=true lists their subjects");
     }
 
     public static Refusal invalidSubject(String subject) {

@@ -1,6 +1,8 @@
 package io.taffrail.schema.rules;
 
+import io.taffrail.schema.DataContract;
 import io.taffrail.schema.Mode;
+import io.taffrail.schema.Reference;
 import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.RegistryEntry;
 import io.taffrail.schema.RegistryEntry.ContextWritten;
@@ -14,6 +16,8 @@ import io.taffrail.schema.format.ParsedSchema;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * version, and one that another subject has keeps its id.
  */
 public final class Registration implements Change<RegisteredSchema> {
+
+    /** Later ids continue after the highest one, so an import must leave room for them. */
+    private static final int IMPORTED_ID_MAX = 2_000_000_000;
 
     private final Parsing parsing;
     private final Subject subject;
@@ -47,30 +54,55 @@ public final class Registration implements Change<RegisteredSchema> {
         Mode mode = Scope.mode(image, name);
         requireMode(mode, name);
         SubjectConfig config = Scope.config(image, name);
-        SchemaRequest wanted = completed(image.latest(name));
+        RegisteredSchema latest = image.latest(name);
+        SchemaRequest wanted = completed(latest).pinned(image, subject);
         boolean normalizes = isNormalized || Boolean.TRUE.equals(config.normalize());
         ParsedSchema parsed = parse(image, wanted.content(), mode, normalizes);
-        SchemaContent content = stored(wanted, parsed);
+        var definition =
+                new SchemaContent(parsed.type(), parsed.text(), wanted.references(), null, null);
+        List<RegisteredSchema> live =
+                image.versions(name).values().stream().filter(each -> !each.isDeleted()).toList();
+        List<RegisteredSchema> same =
+                live.reversed().stream()
+                        .filter(each -> each.content().hasDefinitionOf(definition))
+                        .toList();
+        DataContract contract =
+                mode == Mode.IMPORT ? wanted.contract() : wanted.contract().inherit(latest, config);
 
-        Integer knownId = image.idOf(subject.context(), content);
-        boolean isWantedId =
-                request.id() == null || request.id() < 0 || request.id().equals(knownId);
-        if (knownId != null && isWantedId) {
-            RegisteredSchema known = registered(image.versions(name).values(), knownId);
-            if (known != null) {
-                return new Decision<>(List.of(), known);
+        RegisteredSchema known =
+                registered(
+                        same.stream().filter(each -> isRequested(each, latest)).toList(),
+                        wanted.contract(),
+                        contract,
+                        mode);
+        if (known != null) {
+            return new Decision<>(List.of(), known);
+        }
+        requireNoAliases(image, wanted.references());
+        int version = version(image.versions(name).values(), mode);
+        if (mode != Mode.IMPORT) {
+            List<String> objections =
+                    new Comparison(parsing).objections(image, parsed, contract, live, config);
+            if (!objections.isEmpty()) {
+                throw Refusal.incompatible(name, objections);
+            }
+            // The number distinguishes a requested version from an equal one.
+            if (contract.hasVersion() || same.stream().anyMatch(contract::isSameAs)) {
+                contract = contract.withVersion(version);
             }
         }
-        if (mode != Mode.IMPORT) {
-            requireCompatible(image, parsed, config);
-        }
-        int version = version(image.versions(name).values(), mode);
-        int id = id(image, content, knownId);
+        var content =
+                new SchemaContent(
+                        parsed.type(),
+                        parsed.text(),
+                        wanted.references(),
+                        contract.metadata(),
+                        contract.ruleSet());
         var schema =
                 new RegisteredSchema(
                         name,
                         version,
-                        id,
+                        id(image, content),
                         content.type(),
                         content.text(),
                         content.references(),
@@ -123,40 +155,46 @@ public final class Registration implements Change<RegisteredSchema> {
         return normalizes ? parsed.normalized() : parsed;
     }
 
-    private static SchemaContent stored(SchemaRequest request, ParsedSchema parsed) {
-        return new SchemaContent(
-                parsed.type(),
-                parsed.text(),
-                request.references(),
-                request.metadata(),
-                request.ruleSet());
+    /** Whether it has the id and the version that the request specifies, where -1 is the latest. */
+    private boolean isRequested(RegisteredSchema schema, @Nullable RegisteredSchema latest) {
+        Integer id = request.id();
+        int version = Objects.requireNonNullElse(request.version(), 0);
+        return (id == null || id < 0 || id == schema.id())
+                && (version == 0
+                        || (version < 0 ? schema.equals(latest) : version == schema.version()));
     }
 
-    private static @Nullable RegisteredSchema registered(
-            Collection<RegisteredSchema> versions, int id) {
-        RegisteredSchema found = null;
-        for (RegisteredSchema each : versions) {
-            found = each.id() == id && !each.isDeleted() ? each : found;
-        }
-        return found;
+    /**
+     * Serializers register their schema at every start, mostly without its metadata and rules.
+     *
+     * @param candidates the newest first
+     */
+    private @Nullable RegisteredSchema registered(
+            List<RegisteredSchema> candidates,
+            DataContract sent,
+            DataContract inherited,
+            Mode mode) {
+        boolean mayOmit = mode != Mode.IMPORT && request.hasText();
+        return Stream.of(
+                        candidates.stream().filter(each -> mayOmit && sent.isSameAs(each)),
+                        candidates.stream().filter(inherited::isSameAs),
+                        candidates.stream().filter(each -> mayOmit && sent.matches(each)))
+                .flatMap(matches -> matches)
+                .findFirst()
+                .orElse(null);
     }
 
-    private void requireCompatible(RegistryImage image, ParsedSchema parsed, SubjectConfig config) {
-        List<RegisteredSchema> before =
-                image.versions(subject.text()).values().stream()
-                        .filter(each -> !each.isDeleted())
-                        .toList();
-        List<String> objections =
-                new Comparison(parsing)
-                        .objections(
-                                image,
-                                parsed,
-                                before,
-                                config.compatibility() == null
-                                        ? Scope.DEFAULT_COMPATIBILITY
-                                        : config.compatibility());
-        if (!objections.isEmpty()) {
-            throw Refusal.incompatible(subject.text(), objections);
+    /** Clients would fetch the schema of the other subject. */
+    private void requireNoAliases(RegistryImage image, List<Reference> references) {
+        for (Reference reference : references) {
+            String used = reference.subjectFrom(subject.text());
+            if (!image.resolve(used).equals(used)) {
+                throw Refusal.invalidSchema(
+                        "the referenced subject "
+                                + used
+                                + " is an alias: refer to "
+                                + image.resolve(used));
+            }
         }
     }
 
@@ -164,6 +202,14 @@ public final class Registration implements Change<RegisteredSchema> {
         int next = 1 + versions.stream().mapToInt(RegisteredSchema::version).max().orElse(0);
         Integer wanted = request.version();
         if (wanted == null || wanted <= 0) {
+            if (next < 0) {
+                throw Refusal.notPermitted(
+                        "Subject "
+                                + subject
+                                + " has the highest version, "
+                                + Integer.MAX_VALUE
+                                + ": use another subject");
+            }
             return next;
         }
         if (wanted != next && mode != Mode.IMPORT) {
@@ -176,17 +222,27 @@ public final class Registration implements Change<RegisteredSchema> {
         return wanted;
     }
 
-    private int id(RegistryImage image, SchemaContent content, @Nullable Integer knownId) {
+    private int id(RegistryImage image, SchemaContent content) {
         Integer wanted = request.id();
-        if (wanted == null || wanted < 0) {
-            return knownId == null ? image.lastId(subject.context()) + 1 : knownId;
+        if (wanted != null && wanted >= 0) {
+            if (wanted > Math.max(IMPORTED_ID_MAX, image.lastId(subject.context()))) {
+                throw Refusal.notPermitted(
+                        "The id "
+                                + wanted
+                                + " exceeds the limit of "
+                                + IMPORTED_ID_MAX
+                                + ", which leaves room for later schemas: use a lower id");
+            }
+            return wanted;
         }
-        RegisteredSchema other = image.schema(subject.context(), wanted);
-        if (other != null && !other.text().equals(content.text())) {
+        Integer known = image.idOf(subject.context(), content);
+        if (known == null && image.lastId(subject.context()) == Integer.MAX_VALUE) {
             throw Refusal.notPermitted(
-                    "Overwrite new schema with id " + wanted + " is not permitted.");
+                    "The context has reached the highest id, "
+                            + Integer.MAX_VALUE
+                            + ": import the schema with an unused id, or use another context");
         }
-        return wanted;
+        return known == null ? image.lastId(subject.context()) + 1 : known;
     }
 
     private List<RegistryEntry> entries(RegistryImage image, RegisteredSchema schema) {
@@ -197,7 +253,10 @@ public final class Registration implements Change<RegisteredSchema> {
         entries.add(new SchemaWritten(schema));
         // Its id reads old records by the new version from now on.
         for (RegisteredSchema each : image.versions(schema.subject()).values()) {
-            if (each.isDeleted() && each.id() == schema.id() && each.version() < schema.version()) {
+            if (each.isDeleted()
+                    && each.id() == schema.id()
+                    && each.version() < schema.version()
+                    && image.usersOf(each).isEmpty()) {
                 entries.add(new SchemaRemoved(each.subject(), each.version()));
             }
         }

@@ -23,7 +23,9 @@ public final class SchemaLookup {
     public ParsedSchema parse(
             RegistryImage image, Subject subject, SchemaRequest request, boolean isNormalized) {
         SubjectConfig config = Scope.config(image, subject.text());
-        ParsedSchema parsed = parsing.parseRegistered(image, subject.context(), request.content());
+        ParsedSchema parsed =
+                parsing.parseRegistered(
+                        image, subject.context(), request.pinned(image, subject).content());
         return isNormalized || Boolean.TRUE.equals(config.normalize())
                 ? parsed.normalized()
                 : parsed;
@@ -46,28 +48,19 @@ public final class SchemaLookup {
             throw Refusal.unknownSubject(name);
         }
         ParsedSchema parsed = parse(image, subject, request, isNormalized);
-        RegisteredSchema found = null;
-        for (RegisteredSchema each : image.versions(name).values()) {
-            boolean isMeant = (isDeletedToo || !each.isDeleted()) && isSame(each, parsed, request);
-            found = isMeant ? each : found;
-        }
-        if (found == null) {
-            throw Refusal.unknownSchema();
-        }
-        return found;
-    }
-
-    /** A client that looks its schema up may leave out its metadata and rules. */
-    private static boolean isSame(
-            RegisteredSchema known, ParsedSchema parsed, SchemaRequest request) {
         var wanted =
                 new SchemaContent(
                         parsed.type(),
                         parsed.text(),
-                        request.references(),
-                        request.metadata() == null ? known.metadata() : request.metadata(),
-                        request.ruleSet() == null ? known.ruleSet() : request.ruleSet());
-        return known.content().equals(wanted);
+                        request.pinned(image, subject).references(),
+                        null,
+                        null);
+        return image.versions(name).values().stream()
+                .filter(each -> isDeletedToo || !each.isDeleted())
+                .filter(each ->
+                        each.content().hasDefinitionOf(wanted) && request.contract().matches(each))
+                .reduce((_, later) -> later)
+                .orElseThrow(Refusal::unknownSchema);
     }
 
     /**
@@ -81,22 +74,17 @@ public final class SchemaLookup {
         if (within != null && !within.isInDefaultContext()) {
             return image.schema(within.context(), id);
         }
-        RegisteredSchema found = image.schema(Subject.DEFAULT_CONTEXT, id);
-        boolean isOfSubject =
-                within == null
-                        || within.name().isEmpty()
-                        || image.versionsOf(Subject.DEFAULT_CONTEXT, id).stream()
-                                .anyMatch(each -> each.subject().equals(within.name()));
-        if (found != null && isOfSubject) {
-            return found;
-        }
-        for (String context : image.contexts()) {
-            RegisteredSchema other = image.schema(context, id);
-            if (other != null) {
-                return other;
+        RegisteredSchema first = null;
+        for (String context : contexts(image)) {
+            String subject = within == null ? "" : new Subject(context, within.name()).text();
+            for (RegisteredSchema each : image.versionsOf(context, id)) {
+                if (within == null || each.subject().equals(subject)) {
+                    return each;
+                }
+                first = first == null ? each : first;
             }
         }
-        return found;
+        return first;
     }
 
     /** All contexts, the default one first. */

@@ -1,8 +1,12 @@
 package io.taffrail.schema.rules;
 
+import io.taffrail.schema.DataContract;
 import io.taffrail.schema.Reference;
+import io.taffrail.schema.RegisteredSchema;
+import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.SchemaContent;
 import io.taffrail.schema.SchemaType;
+import io.taffrail.schema.Subject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +32,34 @@ public record SchemaRequest(
 
     public static SchemaRequest of(SchemaType type, String text) {
         return new SchemaRequest(text, type, List.of(), null, null, null, null);
+    }
+
+    public DataContract contract() {
+        return new DataContract(metadata, ruleSet);
+    }
+
+    /** The same with the latest versions in place of -1, for a schema of that subject. */
+    SchemaRequest pinned(RegistryImage image, Subject user) {
+        List<Reference> pinned =
+                references.stream().map(each -> pin(image, user.text(), each)).toList();
+        return new SchemaRequest(text, type, pinned, metadata, ruleSet, id, version);
+    }
+
+    private static Reference pin(RegistryImage image, String user, Reference reference) {
+        if (reference.isPinned()) {
+            return new Reference(reference.name(), reference.subject(), reference.version());
+        }
+        String subject = reference.subjectFrom(user);
+        if (subject.equals(user)) {
+            throw Refusal.invalidSchema(
+                    "the reference "
+                            + reference.name()
+                            + " names the latest version of the schema's own subject: specify a version number");
+        }
+        RegisteredSchema latest = image.latest(subject);
+        return latest == null
+                ? reference
+                : new Reference(reference.name(), reference.subject(), latest.version());
     }
 
     boolean hasText() {

@@ -4,8 +4,8 @@ import io.taffrail.schema.Mode;
 import io.taffrail.schema.RegistryEntry;
 import io.taffrail.schema.RegistryEntry.ConfigWritten;
 import io.taffrail.schema.RegistryEntry.ModeWritten;
-import io.taffrail.schema.RegistryEntry.SubjectCleared;
 import io.taffrail.schema.RegistryImage;
+import io.taffrail.schema.Subject;
 import io.taffrail.schema.SubjectConfig;
 import io.taffrail.schema.rules.Change.Decision;
 import java.util.ArrayList;
@@ -18,12 +18,12 @@ public final class SettingChanges {
 
     private SettingChanges() {}
 
-    /** What is null in the new settings stays as it is. */
+    /** What is null in the new settings stays. An empty alias, or JSON null, removes a setting. */
     public static Change<SubjectConfig> config(@Nullable String subject, SubjectConfig wanted) {
         return (image, _) -> {
             Deletions.requireWritable(image, subject);
             SubjectConfig known = image.config(subject);
-            SubjectConfig next = known == null ? wanted : merged(known, wanted);
+            SubjectConfig next = merged(known == null ? SubjectConfig.NOTHING : known, wanted);
             return new Decision<>(
                     next.equals(known) ? List.of() : List.of(new ConfigWritten(subject, next)),
                     next);
@@ -33,10 +33,12 @@ public final class SettingChanges {
     private static SubjectConfig merged(SubjectConfig known, SubjectConfig wanted) {
         var further = new TreeMap<>(known.further());
         further.putAll(wanted.further());
+        further.values().removeIf("null"::equals);
+        String alias = wanted.alias() == null ? known.alias() : wanted.alias();
         return new SubjectConfig(
                 wanted.compatibility() == null ? known.compatibility() : wanted.compatibility(),
                 wanted.normalize() == null ? known.normalize() : wanted.normalize(),
-                wanted.alias() == null ? known.alias() : wanted.alias(),
+                alias == null || alias.isEmpty() ? null : alias,
                 further);
     }
 
@@ -63,13 +65,10 @@ public final class SettingChanges {
         return (image, _) -> {
             List<RegistryEntry> entries = new ArrayList<>();
             boolean beginsImport = wanted == Mode.IMPORT && Scope.mode(image, subject) != wanted;
-            if (beginsImport && !isForced) {
-                if (image.hasAnySubject(subject)) {
-                    throw Refusal.notPermitted(
-                            "Cannot import since found existing subjects: delete them, or add"
-                                    + " force=true");
-                }
-                entries.add(new SubjectCleared(subject));
+            if (beginsImport && !isForced && image.hasAnySubject(subject)) {
+                throw Refusal.notPermitted(
+                        "Cannot import since found existing subjects: delete them, or add"
+                                + " force=true");
             }
             if (image.mode(subject) != wanted) {
                 entries.add(new ModeWritten(subject, wanted));
@@ -89,6 +88,20 @@ public final class SettingChanges {
                 return new Decision<>(List.of(), Scope.DEFAULT_MODE);
             }
             return new Decision<>(List.of(new ModeWritten(subject, null)), known);
+        };
+    }
+
+    /** The same for a context and all its subjects. */
+    public static Change<Mode> withoutModes(@Nullable String context) {
+        return (image, _) -> {
+            List<RegistryEntry> entries = new ArrayList<>();
+            Mode known = image.mode(context);
+            if (known != null) {
+                entries.add(new ModeWritten(context, null));
+            }
+            image.subjectsWithMode(Subject.parse(context == null ? "" : context).context())
+                    .forEach(subject -> entries.add(new ModeWritten(subject, null)));
+            return new Decision<>(entries, known == null ? Scope.DEFAULT_MODE : known);
         };
     }
 }

@@ -1,12 +1,12 @@
 package io.taffrail.gateway.registry.rest;
 
-import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.registry.Registry;
 import io.taffrail.kernel.access.Operation;
-import io.taffrail.schema.Compatibility;
+import io.taffrail.schema.DataContract;
 import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.Subject;
+import io.taffrail.schema.SubjectConfig;
 import io.taffrail.schema.format.ParsedSchema;
 import io.taffrail.schema.rules.Comparison;
 import io.taffrail.schema.rules.Parsing;
@@ -44,25 +44,22 @@ final class CompatibilityEndpoint {
             throw request.unknown();
         }
         request.allow("POST");
-        HttpCall call = request.call();
+
         boolean isForAll = request.size() == 4;
         Integer version = isForAll ? null : request.version(4);
         RegistryImage image = registry.current();
         Subject subject = request.subject(2, image);
-        RegistryRights.require(call, Operation.DESCRIBE, subject.text());
-        SchemaRequest wanted = requests.schema(call);
+        RegistryRights.require(request, Operation.DESCRIBE, subject.text());
+        SchemaRequest wanted = requests.schema(request, subject);
         ParsedSchema next =
-                new SchemaLookup(parsing).parse(image, subject, wanted, call.flag("normalize"));
+                new SchemaLookup(parsing).parse(image, subject, wanted, request.flag("normalize"));
         List<RegisteredSchema> before = before(image, subject.text(), isForAll, version);
-        Compatibility level = Scope.config(image, subject.text()).compatibility();
+        SubjectConfig config = Scope.config(image, subject.text());
+        DataContract contract = wanted.contract().inherit(image.latest(subject.text()), config);
         List<String> objections =
-                new Comparison(parsing)
-                        .objections(
-                                image,
-                                next,
-                                before,
-                                level == null ? Scope.DEFAULT_COMPATIBILITY : level);
-        return json(objections, call.flag("verbose"));
+                new Comparison(parsing).objections(image, next, contract, before, config);
+
+        return json(objections, request.flag("verbose"));
     }
 
     private static List<RegisteredSchema> before(

@@ -22,15 +22,21 @@ final class ContextsEndpoint {
     }
 
     JsonNode list(HttpCall call) {
-        new Scoped(call, "", List.of()).allow("GET");
+        var request = new Scoped(registry, call, "", List.of());
+        request.allow("GET");
+        String prefix = call.query("contextPrefix", "");
         ArrayNode answer = JsonNodeFactory.instance.arrayNode();
-        SchemaLookup.contexts(registry.current()).forEach(answer::add);
+        request.page(
+                        SchemaLookup.contexts(registry.current()).stream()
+                                .filter(each -> each.startsWith(prefix)))
+                .forEach(answer::add);
         return answer;
     }
 
     JsonNode delete(HttpCall call, String context) {
-        new Scoped(call, context, List.of()).allow("DELETE");
-        RegistryRights.require(call, Operation.ALTER, null);
+        var request = new Scoped(registry, call, context, List.of());
+        request.allow("DELETE");
+        RegistryRights.require(request, Operation.ALTER, null);
         return StringNode.valueOf(
                 PlannedChange.apply(
                         registry,

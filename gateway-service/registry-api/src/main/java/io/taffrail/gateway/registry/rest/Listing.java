@@ -1,6 +1,6 @@
 package io.taffrail.gateway.registry.rest;
 
-import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.schema.DataContract;
 import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.Subject;
@@ -13,28 +13,23 @@ final class Listing {
 
     private static final String ANY_CONTEXT = ":*:";
 
-    private final HttpCall call;
+    private final Scoped request;
     private final String context;
     private final String prefix;
     private final boolean hasDeleted;
     private final boolean isDeletedOnly;
-    private final int offset;
-    private final int limit;
 
     Listing(Scoped request) {
-        this.call = request.call();
+        this.request = request;
         boolean isDefault = request.context().equals(Subject.DEFAULT_CONTEXT);
-        this.prefix = call.query("subjectPrefix", isDefault ? ANY_CONTEXT : "");
+        this.prefix = request.call().query("subjectPrefix", isDefault ? ANY_CONTEXT : "");
         this.context = request.context();
-        this.isDeletedOnly = call.flag("deletedOnly");
-        this.hasDeleted = isDeletedOnly || call.flag("deleted");
-        this.offset = call.number("offset", 0, 0, Integer.MAX_VALUE);
-        int asked = call.number("limit", -1, Integer.MIN_VALUE, Integer.MAX_VALUE);
-        this.limit = asked < 0 ? Integer.MAX_VALUE : asked;
+        this.isDeletedOnly = request.flag("deletedOnly");
+        this.hasDeleted = isDeletedOnly || request.flag("deleted");
     }
 
     List<String> subjects(RegistryImage image) {
-        return page(found(image).filter(subject -> isShown(image, subject)));
+        return request.page(found(image).filter(subject -> isShown(image, subject)));
     }
 
     private boolean isShown(RegistryImage image, String subject) {
@@ -43,8 +38,9 @@ final class Listing {
     }
 
     List<RegisteredSchema> schemas(RegistryImage image) {
-        boolean isLatestOnly = call.flag("latestOnly");
-        return page(
+        String ruleType = request.call().query("ruleType", "");
+        boolean isLatestOnly = request.flag("latestOnly");
+        return request.page(
                 found(image)
                         .flatMap(subject -> {
                             Collection<RegisteredSchema> versions =
@@ -56,13 +52,16 @@ final class Listing {
                             return isLatestOnly && !shown.isEmpty()
                                     ? Stream.of(shown.getLast())
                                     : shown.stream();
-                        }));
+                        })
+                        .filter(each ->
+                                ruleType.isEmpty()
+                                        || DataContract.of(each).hasRuleOfType(ruleType)));
     }
 
     private Stream<String> found(RegistryImage image) {
         return image.subjects().stream()
                 .filter(this::isWanted)
-                .filter(subject -> RegistryRights.maySee(call.caller(), subject));
+                .filter(subject -> RegistryRights.maySee(request, subject));
     }
 
     private boolean isWanted(String text) {
@@ -73,9 +72,5 @@ final class Listing {
         Subject wanted = Subject.within(context, prefix);
         return subject.context().equals(wanted.context())
                 && subject.name().startsWith(wanted.name());
-    }
-
-    private <T> List<T> page(Stream<T> all) {
-        return all.skip(offset).limit(limit).toList();
     }
 }

@@ -10,7 +10,9 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.Subject;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +32,7 @@ final class RegistryRights {
                             Rejection.CLUSTER_AUTHORIZATION_FAILED,
                             "a browser token is valid only for the records of its topic");
         }
-        if (objection != null) {
-            throw new ProblemException(Problem.of(objection));
-        }
+        reject(objection);
     }
 
     /**
@@ -40,18 +40,51 @@ final class RegistryRights {
      *
      * @param subject null for the whole registry
      */
-    static void require(HttpCall call, Operation operation, @Nullable String subject) {
+    static void require(Scoped request, Operation operation, @Nullable String subject) {
+        HttpCall call = request.call();
         if (subject == null || Subject.parse(subject).name().isEmpty()) {
             call.require(operation, ResourceKind.CLUSTER, ResourceKind.CLUSTER_NAME);
         } else {
             PlanRequest.markTarget(call.request(), subject);
-            call.require(operation, ResourceKind.TOPIC, TopicSubjects.topicOf(subject));
+            reject(objection(request, operation, subject, () -> null));
         }
     }
 
-    static boolean maySee(CallerAccess caller, String subject) {
-        return caller.objection(
-                        Operation.DESCRIBE, ResourceKind.TOPIC, TopicSubjects.topicOf(subject))
-                == null;
+    /** Checks a registration again, now that its schema is known. */
+    static void requireFor(
+            Scoped request, String subject, Supplier<@Nullable RegisteredSchema> added) {
+        reject(objection(request, Operation.WRITE, subject, added));
+    }
+
+    /** A reference reveals the schema and prevents its deletion. */
+    static void requireVisible(Scoped request, String subject) {
+        reject(objection(request, Operation.DESCRIBE, subject, () -> null));
+    }
+
+    static boolean maySee(Scoped request, String subject) {
+        return objection(request, Operation.DESCRIBE, subject, () -> null) == null;
+    }
+
+    private static @Nullable Rejected objection(
+            Scoped request,
+            Operation operation,
+            String subject,
+            Supplier<@Nullable RegisteredSchema> added) {
+        CallerAccess caller = request.call().caller();
+        Rejected objection =
+                caller.objection(operation, ResourceKind.TOPIC, TopicSubjects.topicOf(subject));
+        boolean mayBeShared = operation == Operation.DESCRIBE || operation == Operation.WRITE;
+        return objection == null
+                        || request.registry().topicsOf(subject, mayBeShared, added.get()).stream()
+                                .anyMatch(topic ->
+                                        caller.now().allows(operation, ResourceKind.TOPIC, topic))
+                ? null
+                : objection;
+    }
+
+    private static void reject(@Nullable Rejected objection) {
+        if (objection != null) {
+            throw new ProblemException(Problem.of(objection));
+        }
     }
 }

@@ -46,6 +46,7 @@ public final class RegistryServlet extends HttpServlet {
         var requests = new RequestReader(bodies);
         this.routes =
                 new Routes(
+                        registry,
                         new SubjectsEndpoint(registry, parsing, requests),
                         new SchemasEndpoint(registry, parsing),
                         new SettingsEndpoint(registry, requests),

@@ -6,28 +6,29 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonFault;
-import io.taffrail.gateway.schema.TopicSubjects;
-import io.taffrail.kernel.access.Operation;
-import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.schema.Compatibility;
 import io.taffrail.schema.Reference;
 import io.taffrail.schema.SchemaType;
+import io.taffrail.schema.Subject;
 import io.taffrail.schema.SubjectConfig;
 import io.taffrail.schema.rules.Refusal;
 import io.taffrail.schema.rules.SchemaRequest;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /** Reads the bodies of requests. */
 final class RequestReader {
@@ -48,6 +49,9 @@ final class RequestReader {
                     "subject",
                     "guid",
                     "ts",
+                    "schemaTagsToAdd",
+                    "schemaTagsToRemove",
+                    "propagateSchemaTags",
                     "deleted");
 
     private final BodyReader bodies;
@@ -57,8 +61,8 @@ final class RequestReader {
         this.bodies = bodies;
     }
 
-    SchemaRequest schema(HttpCall call) throws IOException, InterruptedException {
-        JsonNode body = object(call);
+    SchemaRequest schema(Scoped request, Subject user) throws IOException, InterruptedException {
+        JsonNode body = object(request.call());
         boolean isSchemaItself =
                 !body.has("schema") && (body.path("type").isString() || body.has("$schema"));
         if (isSchemaItself) {
@@ -67,6 +71,7 @@ final class RequestReader {
             return SchemaRequest.of(type, body.toString());
         }
         body.propertyNames().forEach(this::note);
+        Unsupported.rejectTags(body);
         String typeName = text(body, "schemaType");
         SchemaType type = SchemaType.parse(typeName);
         if (type == null) {
@@ -76,9 +81,9 @@ final class RequestReader {
         return new SchemaRequest(
                 schemaText(body.path("schema")),
                 type,
-                references(call, body.path("references")),
+                references(request, user, field(body, "references", JsonNode::isArray, "an array")),
                 json(body, "metadata"),
-                json(body, "ruleSet"),
+                ruleSet(body, "ruleSet"),
                 number(body, "id"),
                 number(body, "version"));
     }
@@ -100,7 +105,7 @@ final class RequestReader {
         return schema.isString() ? schema.stringValue() : schema.toString();
     }
 
-    private static List<Reference> references(HttpCall call, JsonNode list) {
+    private static List<Reference> references(Scoped request, Subject user, JsonNode list) {
         List<Reference> references = new ArrayList<>();
         for (JsonNode each : list) {
             String name = text(each, "name");
@@ -112,8 +117,7 @@ final class RequestReader {
                                 + each
                                 + ": use {\"name\":..,\"subject\":..,\"version\":1}");
             }
-            // A reference reveals the schema and prevents its deletion.
-            call.require(Operation.DESCRIBE, ResourceKind.TOPIC, TopicSubjects.topicOf(subject));
+            RegistryRights.requireVisible(request, Subject.within(user.context(), subject).text());
             references.add(new Reference(name, subject, version));
         }
         return references;
@@ -125,9 +129,15 @@ final class RequestReader {
         Map<String, String> further = new TreeMap<>();
         body.forEachEntry((name, value) -> {
             switch (name) {
-                case "compatibility", "compatibilityLevel", "normalize", "alias" -> {}
-                default -> further.put(name, value.toString());
+                case "compatibility", "compatibilityLevel", "normalize", "alias" -> {
+                    return;
+                }
+                case "compatibilityGroup" -> text(body, name);
+                case "defaultMetadata", "overrideMetadata" -> json(body, name);
+                case "defaultRuleSet", "overrideRuleSet" -> ruleSet(body, name);
+                default -> Unsupported.rejectSetting(name, value);
             }
+            further.put(name, value.toString());
         });
         String level = text(body, "compatibility");
         level = level == null ? text(body, "compatibilityLevel") : level;
@@ -135,10 +145,18 @@ final class RequestReader {
         if (level != null && compatibility == null) {
             throw Refusal.invalidCompatibility(level);
         }
-        JsonNode normalize = body.path("normalize");
+        JsonNode normalize =
+                field(
+                        body,
+                        "normalize",
+                        value ->
+                                value.isBoolean()
+                                        || (value.isString()
+                                                && value.stringValue().matches("true|false")),
+                        "true or false");
         return new SubjectConfig(
                 compatibility,
-                normalize.isBoolean() ? normalize.booleanValue() : null,
+                normalize.isMissingNode() ? null : normalize.asBoolean(),
                 text(body, "alias"),
                 further);
     }
@@ -169,18 +187,59 @@ final class RequestReader {
         }
     }
 
+    /** A missing node if the field is absent or null. */
+    private static JsonNode field(
+            JsonNode node, String name, Predicate<JsonNode> isValid, String expected) {
+        JsonNode value = node.path(name);
+        if (value.isMissingNode() || value.isNull()) {
+            return MissingNode.getInstance();
+        }
+        if (!isValid.test(value)) {
+            String given = value.isContainer() ? "" : " " + value;
+            throw new ProblemException(
+                    Problem.badRequest("Invalid " + name + given + ". Use " + expected + "."));
+        }
+        return value;
+    }
+
     private static @Nullable String text(JsonNode node, String name) {
-        JsonNode member = node.path(name);
-        return member.isString() ? member.stringValue() : null;
+        JsonNode value = field(node, name, JsonNode::isString, "a string");
+        return value.isMissingNode() ? null : value.stringValue();
     }
 
     private static @Nullable Integer number(JsonNode node, String name) {
-        JsonNode member = node.path(name);
-        return member.isInt() ? member.intValue() : null;
+        JsonNode value =
+                field(
+                        node,
+                        name,
+                        each ->
+                                each.isInt()
+                                        || (each.isString()
+                                                && each.stringValue().matches("-?[0-9]{1,9}")),
+                        "an integer up to " + Integer.MAX_VALUE);
+        return value.isMissingNode() ? null : value.asInt();
     }
 
     private static @Nullable String json(JsonNode node, String name) {
-        JsonNode member = node.path(name);
-        return member.isObject() ? member.toString() : null;
+        JsonNode value = field(node, name, JsonNode::isObject, "an object");
+        return value.isMissingNode() ? null : value.toString();
+    }
+
+    /** Rules are merged by name. */
+    private static @Nullable String ruleSet(JsonNode node, String name) {
+        String json = json(node, name);
+        Set<String> names = new HashSet<>();
+        for (JsonNode rules : node.path(name)) {
+            for (JsonNode rule : rules) {
+                String ruleName = text(rule, "name");
+                if (ruleName == null || !names.add(ruleName)) {
+                    throw Refusal.invalidRuleSet(
+                            "The rule "
+                                    + rule
+                                    + " has no name, or that of another rule: give it a unique name");
+                }
+            }
+        }
+        return json;
     }
 }

@@ -3,6 +3,7 @@ package io.taffrail.gateway.registry.rest;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.registry.Registry;
 import io.taffrail.schema.Subject;
 import io.taffrail.schema.rules.Refusal;
 import java.io.IOException;
@@ -17,6 +18,7 @@ final class Routes {
 
     private static final String CONTEXTS = "contexts";
 
+    private final Registry registry;
     private final SubjectsEndpoint subjects;
     private final SchemasEndpoint schemas;
     private final SettingsEndpoint settings;
@@ -25,12 +27,14 @@ final class Routes {
     private final String version;
 
     Routes(
+            Registry registry,
             SubjectsEndpoint subjects,
             SchemasEndpoint schemas,
             SettingsEndpoint settings,
             CompatibilityEndpoint compatibility,
             ContextsEndpoint contexts,
             String version) {
+        this.registry = registry;
         this.subjects = subjects;
         this.schemas = schemas;
         this.settings = settings;
@@ -40,6 +44,7 @@ final class Routes {
     }
 
     JsonNode answer(HttpCall call) throws IOException, InterruptedException {
+        Unsupported.rejectParameters(call);
         List<String> path = new ArrayList<>(call.segments());
         String context = Subject.DEFAULT_CONTEXT;
         if (path.getFirst().equals(CONTEXTS)) {
@@ -57,7 +62,7 @@ final class Routes {
             context = named;
             path = path.subList(2, path.size());
         }
-        return answer(new Scoped(call, context, path));
+        return answer(new Scoped(registry, call, context, path));
     }
 
     private JsonNode answer(Scoped request) throws IOException, InterruptedException {

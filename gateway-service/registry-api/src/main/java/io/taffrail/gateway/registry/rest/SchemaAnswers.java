@@ -2,12 +2,17 @@ package io.taffrail.gateway.registry.rest;
 
 import io.taffrail.schema.Reference;
 import io.taffrail.schema.RegisteredSchema;
+import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.SchemaType;
-import org.jspecify.annotations.Nullable;
+import io.taffrail.schema.rules.Parsing;
+import java.util.Locale;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.POJONode;
+import tools.jackson.databind.util.RawValue;
 
 /** Schemas as the API shows them. A schema without a type is Avro, as in all registries. */
 final class SchemaAnswers {
@@ -15,10 +20,33 @@ final class SchemaAnswers {
     private static final JsonMapper JSON = new JsonMapper();
     private static final long UNKNOWN = -1;
 
-    private SchemaAnswers() {}
+    private final Scoped request;
+    private final Parsing parsing;
+    private final RegistryImage image;
+
+    /** Applies the request's {@code format} and {@code referenceFormat}. */
+    SchemaAnswers(Scoped request, Parsing parsing, RegistryImage image) {
+        this.request = request;
+        this.parsing = parsing;
+        this.image = image;
+    }
+
+    /** A format that the schema's language does not have leaves the text as it is. */
+    private String text(RegisteredSchema schema) {
+        String format = request.call().query("format", "").toLowerCase(Locale.ROOT);
+        String text = format.isBlank() ? null : parsing.parse(image, schema).formatted(format);
+        return text == null ? schema.text() : text;
+    }
+
+    /** The schema alone: JSON, or the unquoted text of a .proto file. */
+    JsonNode alone(RegisteredSchema schema) {
+        return schema.type() == SchemaType.PROTOBUF
+                ? new POJONode(new RawValue(text(schema)))
+                : JSON.readTree(text(schema));
+    }
 
     /** A version of a subject. */
-    static ObjectNode version(RegisteredSchema schema) {
+    ObjectNode version(RegisteredSchema schema) {
         ObjectNode answer =
                 JsonNodeFactory.instance
                         .objectNode()
@@ -26,25 +54,24 @@ final class SchemaAnswers {
                         .put("version", schema.version())
                         .put("id", schema.id());
         addContent(answer, schema);
-        answer.put("schema", schema.text());
+        answer.put("schema", text(schema));
         if (schema.timestampMs() != UNKNOWN) {
             answer.put("ts", schema.timestampMs());
         }
         return schema.isDeleted() ? answer.put("deleted", true) : answer;
     }
 
-    /**
-     * What is asked for by an id.
-     *
-     * @param formatted the text in another form, or null
-     */
-    static ObjectNode ofId(RegisteredSchema schema, @Nullable String formatted) {
+    /** What is requested by an id. */
+    ObjectNode ofId(RegisteredSchema schema) {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         addContent(answer, schema);
-        return answer.put("schema", formatted == null ? schema.text() : formatted);
+        return answer.put("schema", text(schema));
     }
 
-    private static void addContent(ObjectNode answer, RegisteredSchema schema) {
+    private void addContent(ObjectNode answer, RegisteredSchema schema) {
+        boolean isQualified =
+                request.call().query("referenceFormat", "").equalsIgnoreCase("qualified");
+
         answer.put("guid", schema.content().guid().toString());
         if (schema.type() != SchemaType.AVRO) {
             answer.put("schemaType", schema.type().name());
@@ -55,7 +82,11 @@ final class SchemaAnswers {
                 references
                         .addObject()
                         .put("name", reference.name())
-                        .put("subject", reference.subject())
+                        .put(
+                                "subject",
+                                isQualified
+                                        ? reference.subjectFrom(schema.subject())
+                                        : reference.subject())
                         .put("version", reference.version());
             }
         }

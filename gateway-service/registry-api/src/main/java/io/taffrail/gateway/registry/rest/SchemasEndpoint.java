@@ -10,7 +10,6 @@ import io.taffrail.schema.rules.Refusal;
 import io.taffrail.schema.rules.SchemaLookup;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -42,9 +41,9 @@ final class SchemasEndpoint {
 
     private JsonNode list(Scoped request) {
         ArrayNode answer = NODES.arrayNode();
-        new Listing(request)
-                .schemas(registry.current())
-                .forEach(schema -> answer.add(SchemaAnswers.version(schema)));
+        RegistryImage image = registry.current();
+        var answers = new SchemaAnswers(request, parsing, image);
+        new Listing(request).schemas(image).forEach(schema -> answer.add(answers.version(schema)));
         return answer;
     }
 
@@ -61,56 +60,54 @@ final class SchemasEndpoint {
             throw request.unknown();
         }
         int id = request.id(2);
-        Subject within = request.querySubject();
         RegistryImage image = registry.known();
-        RegisteredSchema schema = SchemaLookup.byId(image, id, within);
+        RegisteredSchema schema = SchemaLookup.byId(image, id, request.querySubject(image));
         boolean isChanging = request.size() == 4 && !request.segment(3).equals("schema");
         if (schema == null || isChanging) {
             image = registry.current();
-            schema = SchemaLookup.byId(image, id, within);
+            schema = SchemaLookup.byId(image, id, request.querySubject(image));
         }
         if (schema == null) {
             throw Refusal.unknownSchema(id);
         }
         return switch (request.segment(3)) {
-            case "" -> withHighestId(request, image, formatted(request, image, schema));
-            case "schema" -> SchemaText.of(schema);
-            case "subjects" -> subjects(places(request, image, schema));
-            case "versions" -> versions(places(request, image, schema));
+            case "" ->
+                    withHighestId(
+                            request,
+                            image,
+                            new SchemaAnswers(request, parsing, image).ofId(schema));
+            case "schema" -> new SchemaAnswers(request, parsing, image).alone(schema);
+            case "subjects" -> subjects(request, places(request, image, schema));
+            case "versions" -> versions(request.page(places(request, image, schema).stream()));
             default -> throw request.unknown();
         };
     }
 
-    private ObjectNode formatted(Scoped request, RegistryImage image, RegisteredSchema schema) {
-        String format = request.call().query("format");
-        @Nullable String text =
-                format == null || format.isBlank()
-                        ? null
-                        : parsing.parse(image, schema).formatted(format);
-        return SchemaAnswers.ofId(schema, text);
-    }
-
     private static ObjectNode withHighestId(
             Scoped request, RegistryImage image, ObjectNode answer) {
-        return request.call().flag("fetchMaxId")
+        return request.flag("fetchMaxId")
                 ? answer.put("maxId", image.lastId(request.context()))
                 : answer;
     }
 
     private static List<RegisteredSchema> places(
             Scoped request, RegistryImage image, RegisteredSchema schema) {
-        boolean isDeletedToo = request.call().flag("deleted");
-        String subject = request.call().query("subject");
+        boolean isDeletedToo = request.flag("deleted");
+        Subject subject = request.querySubject(image);
         return image.versionsOf(Subject.parse(schema.subject()).context(), schema.id()).stream()
                 .filter(each -> isDeletedToo || !each.isDeleted())
-                .filter(each -> subject == null || each.subject().equals(subject))
-                .filter(each -> RegistryRights.maySee(request.call().caller(), each.subject()))
+                .filter(each ->
+                        subject == null
+                                || subject.name().isEmpty()
+                                || Subject.parse(each.subject()).name().equals(subject.name()))
+                .filter(each -> RegistryRights.maySee(request, each.subject()))
                 .toList();
     }
 
-    private static JsonNode subjects(List<RegisteredSchema> places) {
+    private static JsonNode subjects(Scoped request, List<RegisteredSchema> places) {
         ArrayNode answer = NODES.arrayNode();
-        places.stream().map(RegisteredSchema::subject).distinct().forEach(answer::add);
+        request.page(places.stream().map(RegisteredSchema::subject).distinct())
+                .forEach(answer::add);
         return answer;
     }
 
@@ -137,7 +134,7 @@ final class SchemasEndpoint {
             throw Refusal.unknownSchema(request.segment(2));
         }
         return switch (request.segment(3)) {
-            case "" -> formatted(request, image, any);
+            case "" -> new SchemaAnswers(request, parsing, image).ofId(any);
             case "ids" -> ids;
             default -> throw request.unknown();
         };

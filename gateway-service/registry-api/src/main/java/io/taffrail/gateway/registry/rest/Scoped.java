@@ -1,13 +1,15 @@
 package io.taffrail.gateway.registry.rest;
 
 import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.registry.Registry;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.Subject;
-import io.taffrail.schema.SubjectConfig;
 import io.taffrail.schema.rules.Refusal;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path without the part that names the context
  */
-record Scoped(HttpCall call, String context, List<String> path) {
+record Scoped(Registry registry, HttpCall call, String context, List<String> path) {
 
     private static final String LATEST = "latest";
 
@@ -35,18 +37,27 @@ record Scoped(HttpCall call, String context, List<String> path) {
 
     /** The same, or the one that its settings name in its place. */
     Subject subject(int index, RegistryImage image) {
-        Subject named = subject(index);
-        SubjectConfig config = image.config(named.text());
-        return config == null || config.alias() == null
-                ? named
-                : Subject.within(named.context(), config.alias());
+        return Subject.parse(image.resolve(subject(index).text()));
+    }
+
+    /** A boolean parameter. Some clients capitalize its value. */
+    boolean flag(String name) {
+        return PlanRequest.flag(call.request(), name);
+    }
+
+    /** The part of a list that {@code offset} and {@code limit} select. */
+    <T> List<T> page(Stream<T> all) {
+        int limit = call.number("limit", -1, Integer.MIN_VALUE, Integer.MAX_VALUE);
+        return all.skip(call.number("offset", 0, 0, Integer.MAX_VALUE))
+                .limit(limit < 0 ? Integer.MAX_VALUE : limit)
+                .toList();
     }
 
     /** A subject of the query, or the context alone; null without either. */
-    @Nullable Subject querySubject() {
+    @Nullable Subject querySubject(RegistryImage image) {
         String named = call.query("subject");
         if (named != null) {
-            return Subject.within(context, named);
+            return Subject.parse(image.resolve(Subject.within(context, named).text()));
         }
         return context.equals(Subject.DEFAULT_CONTEXT) ? null : new Subject(context, "");
     }

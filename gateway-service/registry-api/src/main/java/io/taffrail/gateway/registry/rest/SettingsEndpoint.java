@@ -1,6 +1,5 @@
 package io.taffrail.gateway.registry.rest;
 
-import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.registry.Registry;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.plan.Plan;
@@ -37,7 +36,7 @@ final class SettingsEndpoint {
         if (request.isMethod("GET")) {
             return json(readConfig(request, subject));
         }
-        RegistryRights.require(request.call(), Operation.ALTER_CONFIGS, subject);
+        RegistryRights.require(request, Operation.ALTER_CONFIGS, subject);
         if (request.isMethod("DELETE")) {
             return json(
                     PlannedChange.apply(
@@ -47,6 +46,16 @@ final class SettingsEndpoint {
                             (image, _) -> configPlan(image, subject, null)));
         }
         SubjectConfig wanted = requests.config(request.call());
+        String alias = wanted.alias();
+        if (alias != null && !alias.isEmpty()) {
+            if (isContext(subject)) {
+                throw Refusal.notPermitted("Only a subject can have an alias: use /config/SUBJECT");
+            }
+            if (isContext(alias)) {
+                throw Refusal.invalidSubject(alias);
+            }
+            requireValid(alias);
+        }
         PlannedChange.apply(
                 registry,
                 request.call(),
@@ -82,7 +91,7 @@ final class SettingsEndpoint {
 
     private SubjectConfig readConfig(Scoped request, @Nullable String subject) {
         RegistryImage image = registry.current();
-        if (request.call().flag("defaultToGlobal")) {
+        if (request.flag("defaultToGlobal")) {
             return Scope.config(image, subject);
         }
         SubjectConfig own = Scope.ownConfig(image, subject);
@@ -113,7 +122,24 @@ final class SettingsEndpoint {
         if (request.isMethod("GET")) {
             return json(readMode(request, subject));
         }
-        RegistryRights.require(request.call(), Operation.ALTER_CONFIGS, subject);
+        RegistryRights.require(request, Operation.ALTER_CONFIGS, subject);
+        if (request.isMethod("DELETE") && request.flag("recursive") && isContext(subject)) {
+            String context = request.subject(1).context();
+            return json(
+                    PlannedChange.apply(
+                            registry,
+                            request.call(),
+                            SettingChanges.withoutModes(subject),
+                            (image, _) ->
+                                    Plan.of(
+                                            "delete_schema_modes",
+                                            "context",
+                                            context,
+                                            "before",
+                                            image.mode(subject),
+                                            "subjects",
+                                            image.subjectsWithMode(context))));
+        }
         if (request.isMethod("DELETE")) {
             return json(
                     PlannedChange.apply(
@@ -130,7 +156,7 @@ final class SettingsEndpoint {
         if (subject != null && !Subject.parse(subject).name().isEmpty()) {
             requireValid(subject);
         }
-        boolean isForced = PlanRequest.flag(request.call().request(), "force");
+        boolean isForced = request.flag("force");
         return json(
                 PlannedChange.apply(
                         registry,
@@ -151,6 +177,10 @@ final class SettingsEndpoint {
                 after);
     }
 
+    private static boolean isContext(@Nullable String subject) {
+        return subject == null || Subject.parse(subject).name().isEmpty();
+    }
+
     private static void requireValid(String subject) {
         if (!Subject.parse(subject).isValid()) {
             throw Refusal.invalidSubject(subject);
@@ -159,7 +189,7 @@ final class SettingsEndpoint {
 
     private Mode readMode(Scoped request, @Nullable String subject) {
         RegistryImage image = registry.current();
-        if (request.call().flag("defaultToGlobal")) {
+        if (request.flag("defaultToGlobal")) {
             return Scope.mode(image, subject);
         }
         Mode own = Scope.ownMode(image, subject);

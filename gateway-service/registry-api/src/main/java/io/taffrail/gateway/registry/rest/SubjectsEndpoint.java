@@ -5,6 +5,7 @@ import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.registry.Registry;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.plan.Plan;
+import io.taffrail.schema.DataContract;
 import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.Subject;
@@ -16,6 +17,7 @@ import io.taffrail.schema.rules.SchemaLookup;
 import io.taffrail.schema.rules.SchemaRequest;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -58,7 +60,7 @@ final class SubjectsEndpoint {
     private JsonNode list(Scoped request) {
         request.allow("GET");
         RegistryImage image = registry.current();
-        boolean isVerbose = request.call().flag("verbose");
+        boolean isVerbose = request.flag("verbose");
         ArrayNode subjects = NODES.arrayNode();
         for (String name : new Listing(request).subjects(image)) {
             if (isVerbose) {
@@ -77,25 +79,25 @@ final class SubjectsEndpoint {
 
     /** Whether a schema is registered, and as which version. */
     private JsonNode lookUp(Scoped request) throws IOException, InterruptedException {
-        HttpCall call = request.call();
         RegistryImage image = registry.current();
         Subject subject = request.subject(1, image);
-        RegistryRights.require(call, Operation.DESCRIBE, subject.text());
-        SchemaRequest wanted = requests.schema(call);
-        return SchemaAnswers.version(
-                new SchemaLookup(parsing)
-                        .find(
-                                image,
-                                subject,
-                                wanted,
-                                call.flag("normalize"),
-                                call.flag("deleted")));
+        RegistryRights.require(request, Operation.DESCRIBE, subject.text());
+        SchemaRequest wanted = requests.schema(request, subject);
+        return new SchemaAnswers(request, parsing, image)
+                .version(
+                        new SchemaLookup(parsing)
+                                .find(
+                                        image,
+                                        subject,
+                                        wanted,
+                                        request.flag("normalize"),
+                                        request.flag("deleted")));
     }
 
     private JsonNode deleteSubject(Scoped request) {
         String subject = request.subject(1, registry.current()).text();
-        RegistryRights.require(request.call(), Operation.DELETE, subject);
-        boolean isPermanent = PlanRequest.flag(request.call().request(), "permanent");
+        RegistryRights.require(request, Operation.DELETE, subject);
+        boolean isPermanent = request.flag("permanent");
         return numbers(
                 PlannedChange.apply(
                         registry,
@@ -136,59 +138,71 @@ final class SubjectsEndpoint {
         }
         RegistryImage image = registry.current();
         String subject = visible(request, image);
-        boolean isDeletedOnly = request.call().flag("deletedOnly");
-        boolean hasDeleted = isDeletedOnly || request.call().flag("deleted");
+        boolean isDeletedOnly = request.flag("deletedOnly");
+        boolean isDeletedNegative = request.flag("deletedAsNegative");
+        boolean hasDeleted = isDeletedOnly || isDeletedNegative || request.flag("deleted");
         if (image.versions(subject).isEmpty() || !hasDeleted && !image.hasSubject(subject)) {
             throw Refusal.unknownSubject(subject);
         }
         return numbers(
-                image.versions(subject).values().stream()
-                        .filter(each -> each.isDeleted() ? hasDeleted : !isDeletedOnly)
-                        .map(RegisteredSchema::version)
-                        .toList());
+                request.page(
+                        image.versions(subject).values().stream()
+                                .filter(each -> each.isDeleted() ? hasDeleted : !isDeletedOnly)
+                                .map(each ->
+                                        each.isDeleted() && isDeletedNegative
+                                                ? -each.version()
+                                                : each.version())));
     }
 
     private String visible(Scoped request, RegistryImage image) {
         String subject = request.subject(1, image).text();
-        RegistryRights.require(request.call(), Operation.DESCRIBE, subject);
+        RegistryRights.require(request, Operation.DESCRIBE, subject);
         return subject;
     }
 
     private JsonNode register(Scoped request) throws IOException, InterruptedException {
         HttpCall call = request.call();
-        Subject subject = request.subject(1, registry.known());
-        RegistryRights.require(call, Operation.WRITE, subject.text());
-        SchemaRequest wanted = requests.schema(call);
+        Subject subject = request.subject(1, registry.current());
+        RegistryRights.require(request, Operation.WRITE, subject.text());
+        SchemaRequest wanted = requests.schema(request, subject);
+        if (wanted.id() != null && wanted.id() >= 0) {
+            // Ids are shared by all subjects of a context.
+            RegistryRights.require(request, Operation.ALTER_CONFIGS, null);
+        }
+        var registration = new Registration(parsing, subject, wanted, request.flag("normalize"));
+        RegistryRights.requireFor(
+                request, subject.text(), () -> registry.validate(registry.known(), registration));
         var before = registry.known().versions(subject.text());
-        RegisteredSchema registered =
-                registry.change(new Registration(parsing, subject, wanted, call.flag("normalize")));
+        RegisteredSchema registered = registry.change(registration);
         // Serializers register their schema at every start.
         if (registered.equals(before.get(registered.version()))) {
             PlanRequest.markUnchanged(call.request());
         }
-        return SchemaAnswers.version(registered);
+        return new SchemaAnswers(request, parsing, registry.image()).version(registered);
     }
 
     private JsonNode version(Scoped request) {
         request.allow("GET", "DELETE");
         Integer version = request.version(3);
         if (request.isMethod("GET")) {
-            return SchemaAnswers.version(find(request, version, request.call().flag("deleted")));
+            RegistryImage image = registry.current();
+            return new SchemaAnswers(request, parsing, image)
+                    .version(find(request, image, version, request.flag("deleted")));
         }
         String subject = request.subject(1, registry.current()).text();
-        RegistryRights.require(request.call(), Operation.DELETE, subject);
-        boolean isPermanent = PlanRequest.flag(request.call().request(), "permanent");
+        RegistryRights.require(request, Operation.DELETE, subject);
+        boolean isPermanent = request.flag("permanent");
         return IntNode.valueOf(
                 PlannedChange.apply(
                         registry,
                         request.call(),
                         Deletions.version(subject, version, isPermanent),
-                        (image, deleted) ->
-                                deletion(image, subject, List.of(deleted), isPermanent)));
+                        (before, deleted) ->
+                                deletion(before, subject, List.of(deleted), isPermanent)));
     }
 
-    private RegisteredSchema find(Scoped request, @Nullable Integer version, boolean isDeletedToo) {
-        RegistryImage image = registry.current();
+    private RegisteredSchema find(
+            Scoped request, RegistryImage image, @Nullable Integer version, boolean isDeletedToo) {
         String subject = visible(request, image);
         RegisteredSchema found =
                 version == null ? image.latest(subject) : image.versions(subject).get(version);
@@ -205,20 +219,23 @@ final class SubjectsEndpoint {
     private JsonNode ofVersion(Scoped request) {
         request.allow("GET");
         boolean isForReferences = request.segment(4).equals("referencedby");
+        RegistryImage image = registry.current();
         RegisteredSchema schema =
                 find(
                         request,
+                        image,
                         request.version(3),
-                        isForReferences || request.call().flag("deleted"));
+                        isForReferences || request.flag("deleted"));
         return switch (request.segment(4)) {
-            case "schema" -> SchemaText.of(schema);
+            case "schema" -> new SchemaAnswers(request, parsing, image).alone(schema);
             case "referencedby" ->
                     numbers(
-                            registry.image().usersOf(schema).stream()
-                                    .map(RegisteredSchema::id)
-                                    .distinct()
-                                    .sorted()
-                                    .toList());
+                            request.page(
+                                    image.usersOf(schema).stream()
+                                            .filter(user -> !user.isDeleted())
+                                            .map(RegisteredSchema::id)
+                                            .distinct()
+                                            .sorted()));
             default -> throw request.unknown();
         };
     }
@@ -233,12 +250,19 @@ final class SubjectsEndpoint {
         }
         List<String> keys = request.call().queryAll("key");
         List<String> values = request.call().queryAll("value");
-        boolean isDeletedToo = request.call().flag("deleted");
+        boolean isDeletedToo = request.flag("deleted");
         return image.versions(subject).values().stream()
                 .filter(each -> isDeletedToo || !each.isDeleted())
-                .filter(each -> Metadata.has(each, keys, values))
+                .filter(each ->
+                        keys.size() == values.size()
+                                && IntStream.range(0, keys.size())
+                                        .allMatch(i ->
+                                                values.get(i)
+                                                        .equals(
+                                                                DataContract.of(each)
+                                                                        .property(keys.get(i)))))
                 .reduce((_, later) -> later)
-                .map(SchemaAnswers::version)
+                .map(new SchemaAnswers(request, parsing, image)::version)
                 .orElseThrow(Refusal::unknownSchema);
     }
 }

@@ -1,0 +1,124 @@
+package io.taffrail.schema;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The metadata and the rules of a schema, as JSON. The registry does not execute rules, but
+ * serializers do, so a new version must not lose them.
+ */
+public record DataContract(@Nullable String metadata, @Nullable String ruleSet) {
+
+    private static final String PROPERTIES = "properties";
+    private static final String VERSION = "confluent:version";
+
+    public static DataContract of(RegisteredSchema schema) {
+        return new DataContract(schema.metadata(), schema.ruleSet());
+    }
+
+    /**
+     * What a new version gets: omitted parts from the latest one, between defaults and overrides.
+     */
+    public DataContract inherit(@Nullable RegisteredSchema latest, SubjectConfig config) {
+        return new DataContract(
+                layered(
+                        config,
+                        "Metadata",
+                        metadata == null && latest != null ? latest.metadata() : metadata),
+                layered(
+                        config,
+                        "RuleSet",
+                        ruleSet == null && latest != null ? latest.ruleSet() : ruleSet));
+    }
+
+    private static @Nullable String layered(
+            SubjectConfig config, String part, @Nullable String own) {
+        JsonNode defaults = tree(config.further().get("default" + part));
+        JsonNode overrides = tree(config.further().get("override" + part));
+        if (!defaults.isObject() && !overrides.isObject()) {
+            return own;
+        }
+        ObjectNode all = EntryCodec.NODES.objectNode();
+        for (JsonNode layer : List.of(defaults, tree(own), overrides)) {
+            layer.forEachEntry((name, value) -> merge(all, name, value));
+        }
+        return all.toString();
+    }
+
+    /** Properties and tags replace those with the same key, and rules those with the same name. */
+    private static void merge(ObjectNode into, String name, JsonNode value) {
+        if (into.get(name) instanceof ObjectNode known && value instanceof ObjectNode more) {
+            known.setAll(more);
+        } else if (into.get(name) instanceof ArrayNode known && value instanceof ArrayNode more) {
+            Set<JsonNode> replaced =
+                    more.valueStream().map(DataContract::identity).collect(Collectors.toSet());
+            ArrayNode kept = into.putArray(name);
+            known.valueStream()
+                    .filter(each -> !replaced.contains(identity(each)))
+                    .forEach(kept::add);
+            kept.addAll(more);
+        } else if (!value.isNull()) {
+            into.set(name, value);
+        }
+    }
+
+    private static JsonNode identity(JsonNode item) {
+        return item.isObject() ? item.path("name") : item;
+    }
+
+    /** The value of a metadata property, or null. */
+    public @Nullable String property(String name) {
+        JsonNode value = tree(metadata).path(PROPERTIES).path(name);
+        return value.isValueNode() && !value.isNull() ? value.asString() : null;
+    }
+
+    /** The value that assigns the schema to a compatibility group, or null. */
+    public @Nullable String group(SubjectConfig config) {
+        JsonNode name = tree(config.further().get("compatibilityGroup"));
+        return name.isString() ? property(name.stringValue()) : null;
+    }
+
+    /** Whether the metadata states the version's number. */
+    public boolean hasVersion() {
+        return property(VERSION) != null;
+    }
+
+    public DataContract withVersion(int version) {
+        ObjectNode all =
+                tree(metadata) instanceof ObjectNode known ? known : EntryCodec.NODES.objectNode();
+        ObjectNode properties =
+                all.get(PROPERTIES) instanceof ObjectNode known ? known : all.putObject(PROPERTIES);
+        properties.put(VERSION, Integer.toString(version));
+        return new DataContract(all.toString(), ruleSet);
+    }
+
+    /** Whether both are equal, apart from the order of fields and a version that this one omits. */
+    public boolean isSameAs(RegisteredSchema schema) {
+        DataContract other = of(schema);
+        DataContract own =
+                other.hasVersion() && !hasVersion() ? withVersion(schema.version()) : this;
+        return tree(own.metadata).equals(tree(other.metadata))
+                && tree(ruleSet).equals(tree(other.ruleSet));
+    }
+
+    /** The same, where an omitted part matches any. */
+    public boolean matches(RegisteredSchema schema) {
+        return inherit(schema, SubjectConfig.NOTHING).isSameAs(schema);
+    }
+
+    public boolean hasRuleOfType(String type) {
+        return tree(ruleSet)
+                .valueStream()
+                .flatMap(JsonNode::valueStream)
+                .anyMatch(rule -> type.equals(EntryCodec.text(rule, "type")));
+    }
+
+    private static JsonNode tree(@Nullable String json) {
+        return json == null ? EntryCodec.NODES.missingNode() : EntryCodec.JSON.readTree(json);
+    }
+}

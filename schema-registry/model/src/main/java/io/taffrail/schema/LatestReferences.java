@@ -1,0 +1,87 @@
+package io.taffrail.schema;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Pins stored references with the version -1, which earlier releases wrote, to the version that was
+ * the latest at their place in the log. A soft delete rewrites a version, and compaction then
+ * removes its original record. For such a version, the lower id counts as the earlier one.
+ */
+final class LatestReferences {
+
+    private LatestReferences() {}
+
+    static boolean hasAny(RegisteredSchema schema) {
+        return schema.references().stream()
+                .anyMatch(each -> each.isStoredAsLatest() || !each.isPinned());
+    }
+
+    /** A schema that is read from the log, as it is added to the image. */
+    static RegisteredSchema pin(RegistryImage image, RegisteredSchema schema) {
+        if (!hasAny(schema)) {
+            return schema;
+        }
+        RegisteredSchema known =
+                image.schema(Subject.parse(schema.subject()).context(), schema.id());
+        if (known != null && known.content().guid().equals(schema.content().guid())) {
+            return schema.with(known.references());
+        }
+        return schema.with(
+                schema.references().stream()
+                        .map(each ->
+                                each.isPinned()
+                                        ? each
+                                        : pin(image, schema, each, !schema.isDeleted()))
+                        .toList());
+    }
+
+    private static Reference pin(
+            RegistryImage image, RegisteredSchema user, Reference reference, boolean isInPlace) {
+        int latest = -1;
+        int earlier = -1;
+        for (RegisteredSchema each :
+                image.versions(reference.subjectFrom(user.subject())).values()) {
+            if (each.id() != user.id() || !each.subject().equals(user.subject())) {
+                latest = each.isDeleted() ? latest : each.version();
+                earlier = each.id() < user.id() ? each.version() : earlier;
+            }
+        }
+        return withVersion(reference, (isInPlace && latest > 0) || earlier < 0 ? latest : earlier);
+    }
+
+    /**
+     * A schema of the image after another entry.
+     *
+     * @param moved a deleted version whose original record is compacted away, or null
+     */
+    static RegisteredSchema repin(
+            RegistryImage image, RegisteredSchema user, @Nullable RegisteredSchema moved) {
+        return user.with(
+                user.references().stream()
+                        .map(each ->
+                                each.isStoredAsLatest() ? repin(image, user, each, moved) : each)
+                        .toList());
+    }
+
+    private static Reference repin(
+            RegistryImage image,
+            RegisteredSchema user,
+            Reference reference,
+            @Nullable RegisteredSchema moved) {
+        String subject = reference.subjectFrom(user.subject());
+        // Earlier releases did not protect the version from a permanent delete.
+        if (!image.versions(subject).containsKey(reference.version())) {
+            return pin(image, user, reference, false);
+        }
+        return moved != null
+                        && moved.subject().equals(subject)
+                        && moved.id() < user.id()
+                        && moved.version() > reference.version()
+                ? withVersion(reference, moved.version())
+                : reference;
+    }
+
+    private static Reference withVersion(Reference reference, int version) {
+        return new Reference(reference.name(), reference.subject(), version, true);
+    }
+}
