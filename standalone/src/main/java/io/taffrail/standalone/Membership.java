@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -272,9 +273,7 @@ final class Membership {
             JoinClient client, String host, int port, UpPlaces places, Environment environment)
             throws IOException {
         Binder binder = Binder.get(environment);
-        Map<String, String> properties =
-                binder.bind("taffrail.broker.kafka", Bindable.mapOf(String.class, String.class))
-                        .orElseGet(Map::of);
+        Map<String, String> properties = kafkaProperties(environment);
         String ownSecret = binder.bind(NODE_SECRET_FILE, String.class).orElse("");
         Map<String, String> declared = ClusterSettings.declaredIn(properties);
 
@@ -290,6 +289,12 @@ final class Membership {
         }
         requireReachable(memberOf(preview));
         requireSameSecurity(preview, ownSecret, properties, client);
+        if (!binder.bind("taffrail.security.transition", Boolean.class).orElse(false)) {
+            requireProtections(
+                    preview,
+                    ownSecret.isBlank() ? withInherited(properties, preview) : properties,
+                    client);
+        }
 
         JsonNode admission = client.join(host, port + 1, kafkaPort, declared, false);
         MemberFile joined = memberOf(admission);
@@ -312,6 +317,43 @@ final class Membership {
                     "taffrail: the invitation stays valid until it expires: " + e.getMessage());
         }
         return joined;
+    }
+
+    private static Map<String, String> kafkaProperties(Environment environment) {
+        return Binder.get(environment)
+                .bind("taffrail.broker.kafka", Bindable.mapOf(String.class, String.class))
+                .orElseGet(Map::of);
+    }
+
+    /** The cluster's security settings override the file, but not options or variables. */
+    private Map<String, String> withInherited(Map<String, String> properties, JsonNode admission) {
+        var merged = new HashMap<>(properties);
+        String name = "security.properties";
+        merged.putAll(PropertiesText.values(name, admission.path("files").path(name).asString("")));
+        merged.putAll(
+                kafkaProperties(
+                        environment(
+                                StartSettings.read(
+                                        Service.ALL, command.settings(), variables, null))));
+        return merged;
+    }
+
+    /** A node that lacks one would exit after its controller has become a voter. */
+    private static void requireProtections(
+            JsonNode admission, Map<String, String> properties, JoinClient client) {
+        List<String> enabled = NodeSecurity.protections(properties);
+        List<String> missing =
+                admission
+                        .path("protections")
+                        .valueStream()
+                        .map(JsonNode::asString)
+                        .filter(name -> !enabled.contains(name))
+                        .toList();
+        if (!missing.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the cluster at %s requires %s, which this node's settings do not enable; nothing was changed: use the same listener.security.protocol.map, ssl.client.auth and authorizer.class.name as its nodes (docs/guides/security.md)"
+                            .formatted(client.url(), String.join(" and ", missing)));
+        }
     }
 
     private static MemberFile memberOf(JsonNode admission) {

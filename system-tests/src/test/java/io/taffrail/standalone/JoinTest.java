@@ -2,6 +2,7 @@ package io.taffrail.standalone;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -95,16 +96,11 @@ class JoinTest {
         TaffrailCommand.run("secure", "--data", first.toString());
         http = up("a", "--cluster", "--controller-port", "" + FreePorts.nextPair()).httpUrl();
         String credentials = "--command-config " + first.resolve("clients/client.properties");
-        String invitation =
-                JsonMapper.shared()
-                        .readTree(run(credentials + " cluster invite --format json"))
-                        .path("invitation")
-                        .asString();
         String[] joining = {
             "--join",
             http,
             "--invitation",
-            invitation,
+            invite(credentials),
             "--controller-port",
             "" + FreePorts.nextPair()
         };
@@ -113,16 +109,40 @@ class JoinTest {
         assertThatThrownBy(() -> up("b", joining)).hasMessageContaining("install a certificate");
         Files.move(key, first.resolve("security/ca.key"));
 
+        String[] unauthorized =
+                Stream.concat(Stream.of(joining), Stream.of("--set", "authorizer.class.name="))
+                        .toArray(String[]::new);
+        assertThatThrownBy(() -> up("b", unauthorized))
+                .hasMessageContaining("requires authorization");
+
         Files.createDirectories(second.resolve("security"));
         for (String name : List.of("node.pem", "ca.pem", "node.secret", "first-users")) {
             Files.copy(first.resolve("security/" + name), second.resolve("security/" + name));
         }
-        Files.copy(first.resolve("security.properties"), second.resolve("security.properties"));
+        String settings = Files.readString(first.resolve("security.properties"));
+        Path own = second.resolve("security.properties");
+        Files.writeString(own, settings.replaceAll("(?m)^authorizer.*", ""));
+        assertThatThrownBy(() -> up("b", joining)).hasMessageContaining("requires authorization");
+        assertThat(second.resolve("member.properties")).doesNotExist();
+        assertThat(run(credentials + " controller list").lines()).hasSize(2);
+
+        Files.writeString(own, settings);
         up("b", joining);
 
         assertThat(second.resolve("security/node.pem"))
                 .hasSameBinaryContentAs(first.resolve("security/node.pem"));
         assertThat(second.resolve("security/ca.key")).doesNotExist();
+
+        joining[3] = invite(credentials);
+        joining[5] = "" + FreePorts.nextPair();
+        assertThatCode(() -> up("inheriting", joining)).doesNotThrowAnyException();
+    }
+
+    private String invite(String credentials) {
+        return JsonMapper.shared()
+                .readTree(run(credentials + " cluster invite --format json"))
+                .path("invitation")
+                .asString();
     }
 
     @Test
@@ -205,20 +225,35 @@ class JoinTest {
     @Test
     void aNodeThatCannotReachABrokerDoesNotJoin() throws Exception {
         String closed = "127.0.0.1:" + FreePorts.next();
-        byte[] admission = "{\"brokers\":[\"%s\"]}".formatted(closed).getBytes(UTF_8);
+        assertJoinFails(
+                200,
+                "{\"brokers\":[\"%s\"]}".formatted(closed),
+                "cannot reach the broker at " + closed);
+    }
+
+    @Test
+    void joiningAnEarlierReleaseAdvisesAnUpgrade() throws Exception {
+        assertJoinFails(
+                422,
+                "{\"error_code\":422,\"message\":\"Unrecognized field: settings. The valid fields are [host, port].\"}",
+                "it runs an earlier release: upgrade");
+    }
+
+    private void assertJoinFails(int status, String response, String message) throws Exception {
+        byte[] admission = response.getBytes(UTF_8);
         var gateway = HttpServer.create(new InetSocketAddress("127.0.0.1", FreePorts.next()), 0);
         gateway.createContext(
                 "/",
                 exchange -> {
                     try (exchange) {
-                        exchange.sendResponseHeaders(200, admission.length);
+                        exchange.sendResponseHeaders(status, admission.length);
                         exchange.getResponseBody().write(admission);
                     }
                 });
         gateway.start();
         try {
             assertThatThrownBy(() -> join("b", "127.0.0.1:" + gateway.getAddress().getPort()))
-                    .hasMessageContaining("cannot reach the broker at " + closed);
+                    .hasMessageContaining(message);
         } finally {
             gateway.stop(0);
         }

@@ -116,6 +116,15 @@ public final class NodeSecurity implements AutoCloseable {
 
     /** The {@link Protections} that the settings enable. */
     public List<String> protections() {
+        return protections(settings, hasAuthorizer);
+    }
+
+    /** The protections of a node that would start with these properties. */
+    public static List<String> protections(Map<String, String> properties) {
+        return protections(new ListenerSettings(properties), hasRules(properties));
+    }
+
+    private static List<String> protections(ListenerSettings settings, boolean hasAuthorizer) {
         List<String> enabled = new ArrayList<>();
         if (settings.knowsClients(settings.own())) {
             enabled.add(Protections.AUTHENTICATION);

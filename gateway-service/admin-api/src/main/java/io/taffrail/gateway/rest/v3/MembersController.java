@@ -11,6 +11,7 @@ import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.balance.JoinedNode;
 import io.taffrail.kernel.config.ClusterSettings;
+import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
@@ -131,6 +132,7 @@ public final class MembersController {
                 requireReachable(host, kafkaPort);
             }
         }
+        List<String> protections = Protections.missing(image, List.of());
         List<String> brokers =
                 image.brokers().stream()
                         .map(node -> node.endpoint(Endpoint.KAFKA))
@@ -162,6 +164,7 @@ public final class MembersController {
                             gateway,
                             true,
                             nodeSecretFile != null,
+                            protections,
                             peers,
                             brokers,
                             files));
@@ -196,6 +199,7 @@ public final class MembersController {
                         NodeRole.FIRST_GATEWAY_ID + id,
                         false,
                         nodeSecretFile != null,
+                        protections,
                         peers,
                         brokers,
                         files));

@@ -108,6 +108,7 @@ final class RebalanceResources {
 
     /**
      * @param isReplacement whether the node takes the ids of a lost node at the same address
+     * @param protections those that the node must enable: authentication, authorization
      * @param peers all controllers including the new one, as {@code id@host:port}
      * @param brokers the live ones, as {@code host:port}
      * @param files those of `taffrail secure` by their path in the data directory, if the cluster
@@ -121,6 +122,7 @@ final class RebalanceResources {
             @JsonProperty("gateway_id") int gatewayId,
             @JsonProperty("is_replacement") boolean isReplacement,
             @JsonProperty("requires_node_secret") boolean requiresNodeSecret,
+            List<String> protections,
             List<String> peers,
             List<String> brokers,
             Map<String, String> files) {}
