@@ -121,9 +121,10 @@
 {{/* A rolling update starts at the highest ordinal, and does not wait for a lower pod that is down. Argument: (list $ "broker" StatefulSet) */}}
 {{- define "taffrail.checkPods" -}}
 {{- $root := index . 0 -}}{{- $kind := index . 1 -}}{{- $live := index . 2 -}}
+{{- $restarts := ne (default "" $root.Values.updateStrategy) "OnDelete" -}}
 {{- $down := "" -}}
-{{- range until (min $live.spec.replicas (get $root.Values $kind).replicas | int) -}}
-{{- $name := printf "%s-%d" $live.metadata.name . -}}
+{{- range $ordinal := until (int $live.spec.replicas) -}}
+{{- $name := printf "%s-%d" $live.metadata.name $ordinal -}}
 {{- $pod := lookup "v1" "Pod" $root.Release.Namespace $name -}}
 {{- $isReady := false -}}
 {{- range dig "status" "conditions" list $pod -}}
@@ -131,9 +132,13 @@
 {{- end -}}
 {{- if not $isReady -}}
 {{- $down = $name -}}
-{{- else if and $down (ne (default "" $root.Values.updateStrategy) "OnDelete") -}}
+{{- else if and $down $restarts (lt $ordinal (int (get $root.Values $kind).replicas)) -}}
 {{- fail (printf "Pod %s is not ready, and this upgrade could also stop %s. Wait until it is ready. If it needs the new values, upgrade with updateStrategy=OnDelete, which restarts no pod, and delete %s. See docs/guides/kubernetes-operations.md." $down $name $down) -}}
 {{- end -}}
+{{- end -}}
+{{- /* Between two restarts all pods are ready, but the next one can stop before Helm applies the upgrade. */ -}}
+{{- if and $restarts (not $down) (eq $live.spec.updateStrategy.type "RollingUpdate") (not (include "taffrail.isRolledOut" $live)) -}}
+{{- fail (printf "%s is still rolling out (%d of %d pods are updated), and this upgrade could stop two pods at once. Wait for `kubectl --namespace %s rollout status statefulset/%s`, or stop the rollout by upgrading with updateStrategy=OnDelete. See docs/guides/kubernetes-operations.md." $live.metadata.name (dig "status" "updatedReplicas" 0 $live | int) (int $live.spec.replicas) $root.Release.Namespace $live.metadata.name) -}}
 {{- end -}}
 {{- end -}}
 

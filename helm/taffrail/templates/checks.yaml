@@ -21,4 +21,3 @@
 {{- end -}}
 {{- end -}}
 {{- end -}}
-{{- include "taffrail.checkSettings" . -}}

@@ -113,6 +113,24 @@ class ValuesTest {
     }
 
     @Test
+    void aSettingThatTheChartDeterminesKeepsItsReleasedVariableAndCausesAWarning()
+            throws IOException {
+        Manifest broker =
+                with("settings: {log.dirs: /data, listeners: 'PLAINTEXT://:9092', server.port: '80', server.ssl.enabled: true, logging.level.root: warn}")
+                        .get("StatefulSet", "t-broker");
+
+        assertThat(broker.env("KAFKA_LISTENERS")).isEqualTo("PLAINTEXT://:9092");
+        assertThat(broker.env("KAFKA_LOG_DIRS")).isEqualTo("/data");
+        assertThat(broker.env("SERVER_PORT")).isNull();
+        assertThat(broker.env("SERVER_SSL_ENABLED")).isNull();
+        assertThat(broker.env("LOGGING_LEVEL_ROOT")).isEqualTo("warn");
+        assertThat(Chart.notes(directory.resolve("values.yaml")))
+                .contains("settings contains log.dirs", "Set broker.storage")
+                .contains("settings contains server.port")
+                .doesNotContain("settings contains logging");
+    }
+
+    @Test
     void anEmptyListOfClientsAllowsNone() throws IOException {
         assertThat(with("networkPolicy: {enabled: true, clients: []}").ofKind("NetworkPolicy"))
                 .hasSize(3)
