@@ -44,7 +44,7 @@ final class SeriesTable {
     void gauge(String name, String description, Tags tags, double value) {
         Series series = known.get(new Key(name, tags));
         if (series == null) {
-            series = add(name, tags);
+            series = add(name, tags, value);
             series.meter =
                     Gauge.builder(name, series, Series::value)
                             .description(description)
@@ -57,7 +57,7 @@ final class SeriesTable {
     void counter(String name, String description, Tags tags, double value) {
         Series series = known.get(new Key(name, tags));
         if (series == null) {
-            series = add(name, tags);
+            series = add(name, tags, value);
             series.meter =
                     FunctionCounter.builder(name, series, Series::value)
                             .description(description)
@@ -67,8 +67,12 @@ final class SeriesTable {
         set(series, value);
     }
 
-    private Series add(String name, Tags tags) {
+    /**
+     * With its value, since a scrape that saw 0 would make a counter's total look like an increase.
+     */
+    private Series add(String name, Tags tags, double value) {
         var series = new Series();
+        series.value = value;
         known.put(new Key(name, tags), series);
         return series;
     }
