@@ -53,7 +53,7 @@ check_client_programs() {
   find_chromium || lacks Chromium chromium chromium chromium - 'install Chrome or Chromium, and set CHROMIUM to its path'
 }
 
-has_kubernetes() { has helm && has kubectl && has kube-apiserver && has etcd; }
+has_kubernetes() { has helm && has kubectl && has kube-apiserver && has kube-controller-manager && has etcd; }
 
 # Distributions have no package of kube-apiserver, so these come from conda-forge.
 check_kubernetes_programs() {
@@ -61,10 +61,10 @@ check_kubernetes_programs() {
   set -- micromamba create -y -q -p "$kubernetes" --override-channels -c conda-forge kubernetes-helm kubernetes-client kubernetes-server etcd
   export PATH="$PATH:$kubernetes/bin"
   if ! has_kubernetes && has micromamba; then
-    echo "test: installing Helm, kubectl, kube-apiserver and etcd in $kubernetes" >&2
+    echo "test: installing Helm, kubectl, kube-apiserver, kube-controller-manager and etcd in $kubernetes" >&2
     "$@" >/dev/null </dev/null || true
   fi
-  has_kubernetes || lacks 'Helm, kubectl, kube-apiserver and etcd' - - - - "add them to PATH, or install micromamba and run: $*"
+  has_kubernetes || lacks 'Helm, kubectl, kube-apiserver, kube-controller-manager and etcd' - - - - "add them to PATH, or install micromamba and run: $*"
 }
 
 check_test_programs() {

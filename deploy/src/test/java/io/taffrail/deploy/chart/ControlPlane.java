@@ -20,7 +20,7 @@ import org.yaml.snakeyaml.Yaml;
 
 /**
  * A real kube-apiserver and etcd on loopback, with helm and kubectl that use only their kubeconfig.
- * There is no kubelet and no controller manager, so tests report the status of workloads
+ * There is no kubelet. Tests start the controller manager, or report the status of workloads
  * themselves.
  */
 final class ControlPlane implements AutoCloseable {
@@ -35,7 +35,8 @@ final class ControlPlane implements AutoCloseable {
     ControlPlane(Path directory) throws Exception {
         this.directory = Files.createDirectories(directory);
         this.kubeconfig = directory.resolve("kubeconfig");
-        for (String program : List.of("etcd", "kube-apiserver", "helm", "kubectl")) {
+        for (String program :
+                List.of("etcd", "kube-apiserver", "kube-controller-manager", "helm", "kubectl")) {
             Assumptions.assumeTrue(
                     run("sh", "-c", "command -v " + program).exitCode() == 0,
                     "Missing program: " + program);
@@ -107,6 +108,16 @@ final class ControlPlane implements AutoCloseable {
         kubectl("label", "namespace", NAMESPACE, "pod-security.kubernetes.io/warn=restricted");
     }
 
+    /** Starts the controllers that create and delete pods and claims. */
+    Process startControllerManager() throws IOException {
+        return launch(
+                "kube-controller-manager",
+                "--kubeconfig=" + kubeconfig,
+                "--secure-port=0",
+                "--leader-elect=false",
+                "--controllers=statefulset,deployment,replicaset,garbagecollector,pvc-protection");
+    }
+
     private static int freePort() throws IOException {
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
@@ -143,7 +154,7 @@ final class ControlPlane implements AutoCloseable {
         return succeeded(tryKubectl(arguments));
     }
 
-    private Shell tryKubectl(String... arguments) throws Exception {
+    Shell tryKubectl(String... arguments) throws Exception {
         return client("kubectl", arguments);
     }
 

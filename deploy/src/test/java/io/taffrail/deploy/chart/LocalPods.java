@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -79,8 +80,10 @@ final class LocalPods implements AutoCloseable {
 
     /** Runs the image's command line. */
     Shell taffrail(String... arguments) throws Exception {
+        var variables = new HashMap<>(ofImage());
+        variables.put("JDK_JAVA_OPTIONS", dns());
         return Shell.run(
-                ofImage(),
+                variables,
                 START,
                 Stream.concat(
                                 Stream.of(home.resolve("bin/taffrail").toString()),
@@ -100,12 +103,22 @@ final class LocalPods implements AutoCloseable {
                 "-XX:TieredStopAtLevel=1 " + dns());
     }
 
+    private static String name(Manifest workload, int index) {
+        return workload.name() + (workload.kind().equals("Deployment") ? "-abcde-" : "-") + index;
+    }
+
     void start(Manifest workload, int index) throws IOException {
+        start(workload, index, name(workload, index));
+    }
+
+    /**
+     * @param volume the name of the pod's data directory
+     */
+    void start(Manifest workload, int index, String volume) throws IOException {
         String address = address(workload.toString(), index);
         String kind = workload.component();
-        String name =
-                workload.name() + (workload.kind().equals("Deployment") ? "-abcde-" : "-") + index;
-        String data = Files.createDirectories(directory.resolve(name)).toString();
+        String name = name(workload, index);
+        String data = Files.createDirectories(directory.resolve(volume)).toString();
         Map<String, String> variables = new HashMap<>(ofImage());
         variables.putAll(
                 Map.of("HOSTNAME", name, "SERVER_ADDRESS", address, "SERVER_PORT", "8080"));
@@ -137,7 +150,7 @@ final class LocalPods implements AutoCloseable {
             var variable = new Manifest((Map<?, ?>) each);
             String value =
                     variable.at("valueFrom") == null
-                            ? variable.text("value")
+                            ? Objects.toString(variable.at("value"), "")
                             : fields.get(variable.text("valueFrom", "fieldRef", "fieldPath"));
             for (Map.Entry<String, String> earlier : variables.entrySet()) {
                 value = value.replace("$(" + earlier.getKey() + ")", earlier.getValue());
@@ -159,18 +172,8 @@ final class LocalPods implements AutoCloseable {
         return directory.resolve(address + ".log");
     }
 
-    /** Waits for the template's readiness probe, which does not verify certificates. */
     void awaitReady(Manifest workload, int index) {
         String address = address(workload.toString(), index);
-        String url =
-                "%s://%s:8080%s"
-                        .formatted(
-                                String.valueOf(
-                                                workload.container(
-                                                        "readinessProbe", "httpGet", "scheme"))
-                                        .toLowerCase(Locale.ROOT),
-                                address,
-                                workload.container("readinessProbe", "httpGet", "path"));
         await().atMost(START)
                 .pollInterval(Duration.ofSeconds(1))
                 .failFast(
@@ -180,20 +183,25 @@ final class LocalPods implements AutoCloseable {
                                         .as(Files.readString(log(address)))
                                         .isTrue())
                 .untilAsserted(() ->
-                        assertThat(
-                                        Shell.run(
-                                                        Map.of(),
-                                                        START,
-                                                        "curl",
-                                                        "-skf",
-                                                        "-m",
-                                                        "5",
-                                                        "--noproxy",
-                                                        "*",
-                                                        url)
-                                                .exitCode())
+                        assertThat(isReady(workload, index))
                                 .as(Files.readString(log(address)))
-                                .isZero());
+                                .isTrue());
+    }
+
+    /** Runs the template's readiness probe, which does not verify certificates. */
+    boolean isReady(Manifest workload, int index) throws Exception {
+        String url =
+                "%s://%s:8080%s"
+                        .formatted(
+                                String.valueOf(
+                                                workload.container(
+                                                        "readinessProbe", "httpGet", "scheme"))
+                                        .toLowerCase(Locale.ROOT),
+                                address(workload.toString(), index),
+                                workload.container("readinessProbe", "httpGet", "path"));
+        return Shell.run(Map.of(), START, "curl", "-skf", "-m", "5", "--noproxy", "*", url)
+                        .exitCode()
+                == 0;
     }
 
     void stop(String workload, int index) throws InterruptedException {
