@@ -35,8 +35,9 @@ groups:
             Producers are rejected shortly before the disk is full. Reduce retention.ms or retention.bytes, move partitions, or add disk space.
             Largest topics:{{ range printf "sort_desc(topk(3, sum by (topic) (taffrail_log_size_bytes{cluster='%s', instance='%s'})))" $labels.cluster $labels.instance | query }} {{ .Labels.topic }}{{ end }}
 
+      # On a disk that is mostly free, a burst or a new cluster's first writes would predict the same.
       - alert: TaffrailDiskFillsSoon
-        expr: predict_linear(taffrail_disk_free_bytes[1h], 4 * 3600) < 0
+        expr: predict_linear(taffrail_disk_free_bytes[1h], 4 * 3600) < 0 and taffrail_disk_free_bytes / taffrail_disk_total_bytes < 0.4
         for: 15m
         labels: {severity: warning}
         annotations:
@@ -89,7 +90,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot compact {{ $value }} logs"
-          description: "These logs keep growing. The dashboard lists them with the cause: a damaged batch, a full disk, or a log.cleaner.dedupe.buffer.size that is too small for their keys."
+          description: "These logs keep growing. The dashboard lists them with the cause, such as a damaged batch or a full disk."
 
       - alert: TaffrailCompactionBehind
         expr: min_over_time(taffrail_compaction_due_bytes[1h]) > 1000000000 and deriv(taffrail_compaction_due_bytes[1h]) > 0

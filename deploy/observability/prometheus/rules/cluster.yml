@@ -81,16 +81,18 @@ groups:
           summary: "An unclean leader election may have lost acknowledged records"
           description: "A topic has unclean.leader.election.enable set, and no complete replica was available. The controller's events show the partition and its replicas."
 
+      # A rolling restart can cause three elections, which increase() extrapolates to slightly more.
       - alert: TaffrailElectionsOften
-        expr: sum by (cluster, namespace, release) (increase(taffrail_controller_elections_total[15m])) > 3
+        expr: round(sum by (cluster, namespace, release) (increase(taffrail_controller_elections_total[15m]))) > 3
         labels: {severity: warning}
         annotations:
           summary: "{{ $value | humanize }} controller elections in 15 minutes"
           description: "Each election blocks metadata changes for about a second. Check for long pauses, a slow metadata log disk, or network problems."
 
+      # A restart shrinks the ISRs of all its partitions, so the alert waits longer than the window and a short rollout together.
       - alert: TaffrailIsrFlaps
-        expr: sum by (cluster, namespace, release) (rate(taffrail_isr_changes_total{kind="shrink"}[10m])) > 0.1
-        for: 10m
+        expr: sum by (cluster, namespace, release) (rate(taffrail_isr_changes_total{kind="shrink"}[5m])) > 0.1
+        for: 15m
         labels: {severity: warning}
         annotations:
           summary: "Replicas are repeatedly falling out of sync"

@@ -134,6 +134,18 @@ tests:
         eval_time: 15m
         exp_samples: []
 
+  - name: a rolling restart is not reported as instability
+    interval: 1m
+    input_series:
+      - series: 'taffrail_isr_changes_total{kind="shrink", instance="controller-1:8080"}'
+        values: "0x20 500 500 1000 1000 1500x30"
+      - series: 'taffrail_controller_elections_total{instance="controller-1:8080"}'
+        values: "0x20 1 1 2 2 3x30"
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[50m])
+        eval_time: 50m
+        exp_samples: []
+
   - name: disks are reported when they fail, are almost full, and fill
     interval: 1m
     input_series:
@@ -144,7 +156,11 @@ tests:
       - series: 'taffrail_disk_total_bytes{instance="broker-1:8080", directory="/b"}'
         values: "1000x120"
       - series: 'taffrail_disk_free_bytes{instance="broker-2:8080", directory="/c"}'
+        values: "700-5x120"
+      - series: 'taffrail_disk_free_bytes{instance="mostly-free:8080", directory="/d"}'
         values: "900-5x120"
+      - series: 'taffrail_disk_total_bytes{instance="mostly-free:8080", directory="/d"}'
+        values: "1000x120"
       - series: 'taffrail_disk_total_bytes{instance="broker-2:8080", directory="/c"}'
         values: "1000x120"
     promql_expr_test:
