@@ -8,8 +8,8 @@ paths:
       - {$ref: '#/components/parameters/subjectPrefix'}
       - {$ref: '#/components/parameters/deleted'}
       - {$ref: '#/components/parameters/deletedOnly'}
-      - {$ref: '#/components/parameters/offset'}
-      - {$ref: '#/components/parameters/limit'}
+      - {$ref: '#/components/parameters/registryOffset'}
+      - {$ref: '#/components/parameters/registryLimit'}
       - name: verbose
         in: query
         description: Returns a summary of each subject.
@@ -35,7 +35,7 @@ paths:
       parameters:
       - {$ref: '#/components/parameters/normalize'}
       - {$ref: '#/components/parameters/deleted'}
-      - {$ref: '#/components/parameters/format'}
+      - {$ref: '#/components/parameters/schemaFormat'}
       requestBody:
         required: true
         content:
@@ -69,8 +69,8 @@ paths:
       - {$ref: '#/components/parameters/deleted'}
       - {$ref: '#/components/parameters/deletedOnly'}
       - {$ref: '#/components/parameters/deletedAsNegative'}
-      - {$ref: '#/components/parameters/offset'}
-      - {$ref: '#/components/parameters/limit'}
+      - {$ref: '#/components/parameters/registryOffset'}
+      - {$ref: '#/components/parameters/registryLimit'}
       responses:
         '200':
           description: The version numbers.
@@ -82,7 +82,7 @@ paths:
       summary: Register a schema
       parameters:
       - {$ref: '#/components/parameters/normalize'}
-      - {$ref: '#/components/parameters/format'}
+      - {$ref: '#/components/parameters/schemaFormat'}
       requestBody:
         required: true
         content:
@@ -103,7 +103,7 @@ paths:
       description: The version is a number or latest.
       parameters:
       - {$ref: '#/components/parameters/deleted'}
-      - {$ref: '#/components/parameters/format'}
+      - {$ref: '#/components/parameters/schemaFormat'}
       - {$ref: '#/components/parameters/referenceFormat'}
       responses:
         '200':
@@ -131,7 +131,7 @@ paths:
       summary: Read the schema of a version
       parameters:
       - {$ref: '#/components/parameters/deleted'}
-      - {$ref: '#/components/parameters/format'}
+      - {$ref: '#/components/parameters/schemaFormat'}
       responses:
         '200':
           description: The schema itself, which is JSON except for Protobuf.
@@ -143,8 +143,8 @@ paths:
       tags: [schema registry]
       summary: List the schemas that refer to a version
       parameters:
-      - {$ref: '#/components/parameters/offset'}
-      - {$ref: '#/components/parameters/limit'}
+      - {$ref: '#/components/parameters/registryOffset'}
+      - {$ref: '#/components/parameters/registryLimit'}
       responses:
         '200':
           description: Their ids.
@@ -165,7 +165,7 @@ paths:
         description: The value of the key in the same position.
         schema: {type: array, items: {type: string}}
       - {$ref: '#/components/parameters/deleted'}
-      - {$ref: '#/components/parameters/format'}
+      - {$ref: '#/components/parameters/schemaFormat'}
       responses:
         '200':
           description: The version.
@@ -179,8 +179,8 @@ paths:
       parameters:
       - {$ref: '#/components/parameters/subjectPrefix'}
       - {$ref: '#/components/parameters/deleted'}
-      - {$ref: '#/components/parameters/offset'}
-      - {$ref: '#/components/parameters/limit'}
+      - {$ref: '#/components/parameters/registryOffset'}
+      - {$ref: '#/components/parameters/registryLimit'}
       - name: latestOnly
         in: query
         description: Returns only the latest version of each subject.
@@ -208,7 +208,7 @@ paths:
       summary: Read a schema by id
       parameters:
       - {$ref: '#/components/parameters/subject'}
-      - {$ref: '#/components/parameters/format'}
+      - {$ref: '#/components/parameters/schemaFormat'}
       - name: fetchMaxId
         in: query
         description: Adds the highest id in use.
@@ -226,7 +226,7 @@ paths:
       summary: Read the text of a schema by id
       parameters:
       - {$ref: '#/components/parameters/subject'}
-      - {$ref: '#/components/parameters/format'}
+      - {$ref: '#/components/parameters/schemaFormat'}
       responses:
         '200':
           description: The schema itself, which is JSON except for Protobuf.
@@ -240,8 +240,8 @@ paths:
       parameters:
       - {$ref: '#/components/parameters/subject'}
       - {$ref: '#/components/parameters/deleted'}
-      - {$ref: '#/components/parameters/offset'}
-      - {$ref: '#/components/parameters/limit'}
+      - {$ref: '#/components/parameters/registryOffset'}
+      - {$ref: '#/components/parameters/registryLimit'}
       responses:
         '200':
           description: Their names.
@@ -255,8 +255,8 @@ paths:
       parameters:
       - {$ref: '#/components/parameters/subject'}
       - {$ref: '#/components/parameters/deleted'}
-      - {$ref: '#/components/parameters/offset'}
-      - {$ref: '#/components/parameters/limit'}
+      - {$ref: '#/components/parameters/registryOffset'}
+      - {$ref: '#/components/parameters/registryLimit'}
       responses:
         '200':
           description: The subjects and versions.
@@ -268,7 +268,7 @@ paths:
       tags: [schema registry]
       summary: Read a schema by GUID
       parameters:
-      - {$ref: '#/components/parameters/format'}
+      - {$ref: '#/components/parameters/schemaFormat'}
       - {$ref: '#/components/parameters/referenceFormat'}
       responses:
         '200':
@@ -488,8 +488,8 @@ paths:
       summary: List contexts
       parameters:
       - {$ref: '#/components/parameters/contextPrefix'}
-      - {$ref: '#/components/parameters/offset'}
-      - {$ref: '#/components/parameters/limit'}
+      - {$ref: '#/components/parameters/registryOffset'}
+      - {$ref: '#/components/parameters/registryLimit'}
       responses:
         '200':
           description: Their names.
@@ -558,17 +558,17 @@ components:
       in: query
       description: Returns the inherited setting if there is no own one.
       schema: {type: boolean}
-    offset:
+    registryOffset:
       name: offset
       in: query
       description: How many results to skip.
       schema: {type: integer, format: int32}
-    limit:
+    registryLimit:
       name: limit
       in: query
       description: The maximum number of results.
       schema: {type: integer, format: int32}
-    format:
+    schemaFormat:
       name: format
       in: query
       description: Another form of the text, such as resolved or serialized.
