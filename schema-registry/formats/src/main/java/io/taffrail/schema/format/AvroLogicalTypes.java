@@ -145,10 +145,7 @@ final class AvroLogicalTypes {
     /** A decimal number: its digits as an integer in bytes; the scale is in the schema. */
     static final class Decimal extends AvroType {
 
-        /** What a person would read as a number, also with a decimal comma or grouped digits. */
-        private static final Pattern NUMBER =
-                Pattern.compile(
-                        "[+-]?(\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d++)?| *+[+-]?\\d++([.,]\\d++)++ *+");
+        private static final Pattern FRACTION = Pattern.compile("[+-]?\\d+\\.\\d+");
 
         private final int precision;
         private final int scale;
@@ -168,26 +165,17 @@ final class AvroLogicalTypes {
 
         @Override
         void write(JsonParser json, AvroOutput out) throws Unfit {
-            String text =
-                    isTagged && json.currentToken() == JsonToken.VALUE_STRING
-                            ? json.getString()
-                            : null;
-            boolean isNumber = text == null || NUMBER.matcher(text).matches();
-            if (text != null && isNumber && mayBeBytes(text)) {
-                throw Unfit.at(
-                        json,
-                        "a JSON number without quotes, because this string could also be the bytes of "
-                                + ofBytes(text));
-            }
             BigInteger digits = digits(json);
             if (digits == null) {
                 throw Unfit.at(json, expected());
             }
-            byte[] value =
-                    text == null || isNumber
-                            ? digits.toByteArray()
-                            : text.substring(needsPadding(text) ? 1 : 0)
-                                    .getBytes(StandardCharsets.ISO_8859_1);
+            if (isAmbiguous(json)) {
+                throw Unfit.at(
+                        json,
+                        "a JSON number without quotes, because this string could also be the bytes of "
+                                + new BigDecimal(digits, scale).toPlainString());
+            }
+            byte[] value = digits.toByteArray();
             if (length == AvroBasicTypes.Octets.ANY) {
                 out.writeBytes(value);
                 return;
@@ -201,25 +189,12 @@ final class AvroLogicalTypes {
             out.write(all, 0, length);
         }
 
-        /**
-         * In Avro's JSON encoding a string is the bytes, but clients also send "12" for 12. Stored
-         * bytes can exceed the precision, and those of a fixed type are returned without padding.
-         */
-        private boolean mayBeBytes(String text) {
-            return text.length() == length || unscaled(ofBytes(text)) != null;
-        }
-
-        /**
-         * Bytes that look like a number are returned behind a zero byte, which keeps their value
-         * and lets a client produce them again. Writing removes that byte.
-         */
-        private boolean needsPadding(String bytes) {
-            int zeros = 0;
-            while (zeros < bytes.length() && bytes.charAt(zeros) == 0) {
-                zeros++;
-            }
-            return length == AvroBasicTypes.Octets.ANY
-                    && NUMBER.matcher(bytes).region(zeros, bytes.length()).matches();
+        /** In Avro's JSON encoding a string is the bytes, but clients also send "12.5" for 12.5. */
+        private boolean isAmbiguous(JsonParser json) {
+            return isTagged
+                    && json.currentToken() == JsonToken.VALUE_STRING
+                    && FRACTION.matcher(json.getString()).matches()
+                    && unscaled(ofBytes(json.getString())) != null;
         }
 
         /** The number without its point, or null when there is none that fits. */
@@ -233,8 +208,9 @@ final class AvroLogicalTypes {
         }
 
         private @Nullable BigInteger digits(String text) {
-            boolean isNumber = !isTagged || NUMBER.matcher(text).matches();
-            return unscaled(isNumber ? parse(text) : ofBytes(text));
+            BigInteger ofBytes = isTagged ? unscaled(ofBytes(text)) : null;
+            boolean isNumber = !isTagged || (ofBytes == null && FRACTION.matcher(text).matches());
+            return isNumber ? unscaled(parse(text)) : ofBytes;
         }
 
         private @Nullable BigInteger unscaled(@Nullable BigDecimal value) {
@@ -272,8 +248,7 @@ final class AvroLogicalTypes {
             byte[] value =
                     length == AvroBasicTypes.Octets.ANY ? in.readBytes() : in.readFixed(length);
             if (isTagged) {
-                String bytes = new String(value, StandardCharsets.ISO_8859_1);
-                json.writeString(needsPadding(bytes) ? "\0" + bytes : bytes);
+                json.writeString(new String(value, StandardCharsets.ISO_8859_1));
                 return;
             }
             if (value.length == 0 || value.length > DIGITS_MAX) {

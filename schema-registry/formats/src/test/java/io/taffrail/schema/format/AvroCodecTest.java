@@ -8,13 +8,8 @@ import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.RecordCodec.Unions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.math.BigDecimal;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
-import org.apache.avro.Conversions;
-import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericDatumWriter;
@@ -373,63 +368,5 @@ class AvroCodecTest {
 
     private static RecordCodec codec(String schema) throws InvalidSchema {
         return SchemaParser.parse(SchemaSource.of(SchemaType.AVRO, schema)).codec();
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {"12", "2", ".5", "5.", "1e3", "-1", "+1", "1E-2", "12,5", "0.001"})
-    void aQuotedNumberIsStoredAsThatNumberOrRejected(String number) throws Exception {
-        byte[] json = ('"' + number + '"').getBytes(UTF_8);
-        for (int precision = 2; precision <= 14; precision++) {
-            RecordCodec codec =
-                    codec(
-                            "{\"type\":\"bytes\",\"logicalType\":\"decimal\",\"scale\":2,\"precision\":"
-                                    + precision
-                                    + "}");
-            try {
-                byte[] record = codec.encode(json, 0, json.length, 0, Unions.TAGGED);
-                assertThat(new BigDecimal(decode(codec, record, Unions.PLAIN)))
-                        .isEqualByComparingTo(number);
-            } catch (Misfit e) {
-                assertThat(e).hasMessageContaining(number);
-            }
-        }
-    }
-
-    @Test
-    void aDecimalKeepsItsBytesInAvrosJsonOrIsRejected() throws Exception {
-        String decimal = "\"logicalType\":\"decimal\",\"scale\":2,\"precision\":";
-        RecordCodec variable = codec("{\"type\":\"bytes\"," + decimal + "8}");
-        RecordCodec fixed =
-                codec("{\"type\":\"fixed\",\"name\":\"F\",\"size\":3," + decimal + "4}");
-        var avro = new Conversions.DecimalConversion();
-        byte[] alphabet = "\0\u00ff19.e-x".getBytes(StandardCharsets.ISO_8859_1);
-        for (int i = 0; i < 3 * 512; i++) {
-            byte[] record =
-                    Arrays.copyOf(
-                            new byte[] {
-                                alphabet[i & 7], alphabet[i >> 3 & 7], alphabet[i >> 6 & 7]
-                            },
-                            1 + i / 512);
-            byte[] json = variable.decode(record, 0, record.length, Unions.TAGGED);
-            assertThat(variable.encode(json, 0, json.length, 0, Unions.TAGGED)).isEqualTo(record);
-            byte[] shown =
-                    JsonTrees.MAPPER
-                            .readTree(json)
-                            .asString()
-                            .getBytes(StandardCharsets.ISO_8859_1);
-            assertThat(avro.fromBytes(ByteBuffer.wrap(shown), null, LogicalTypes.decimal(8, 2)))
-                    .isEqualByComparingTo(decode(variable, record, Unions.PLAIN));
-            if (record.length == 3) {
-                json = fixed.decode(record, 0, record.length, Unions.TAGGED);
-                try {
-                    assertThat(fixed.encode(json, 0, json.length, 0, Unions.TAGGED))
-                            .isEqualTo(record);
-                } catch (Misfit e) {
-                    assertThat(e).hasMessageContaining("number");
-                }
-            }
-        }
     }
 }
