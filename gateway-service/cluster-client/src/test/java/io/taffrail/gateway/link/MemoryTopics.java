@@ -46,7 +46,8 @@ abstract class MemoryTopics extends MemoryMetadata implements ClusterAdmin {
     }
 
     @Override
-    public CompletableFuture<Answer<Done>> createTopic(NewTopic topic, boolean validateOnly) {
+    public synchronized CompletableFuture<Answer<Done>> createTopic(
+            NewTopic topic, boolean validateOnly) {
         if (decided().topic(topic.name()) != null) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
