@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public interface CommitSteps<W extends WaitingWrite> {
 
     /**
-     * An identity was begun anew: the earlier transactions of its id are committed or aborted.
+     * A transactional id was initialized: its earlier transactions are committed or aborted.
      *
      * @param ready to be run when writes may go on
      */
