@@ -36,9 +36,10 @@ final class Echo {
             exchanges.add(exchange);
         }
 
+        /** A response can release the next request, which stays held. */
         void answerAll() {
-            for (Exchange next = exchanges.poll(); next != null; next = exchanges.poll()) {
-                next.respond(new ProduceResponseData());
+            for (int left = exchanges.size(); left > 0; left--) {
+                exchanges.remove().respond(new ProduceResponseData());
             }
         }
     }
