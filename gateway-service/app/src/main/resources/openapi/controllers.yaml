@@ -15,36 +15,6 @@ paths:
     post:
       responses:
         '201': {description: The ACL was created.}
-    get:
-      parameters:
-      - name: resource_type
-        in: query
-        description: Selects ACLs by this field.
-        schema: {type: string}
-      - name: resource_name
-        in: query
-        description: Selects ACLs by this field.
-        schema: {type: string}
-      - name: pattern_type
-        in: query
-        description: Selects ACLs by this field.
-        schema: {type: string}
-      - name: principal
-        in: query
-        description: Selects ACLs by this field.
-        schema: {type: string}
-      - name: host
-        in: query
-        description: Selects ACLs by this field.
-        schema: {type: string}
-      - name: operation
-        in: query
-        description: Selects ACLs by this field.
-        schema: {type: string}
-      - name: permission
-        in: query
-        description: Selects ACLs by this field.
-        schema: {type: string}
   /v3/clusters/{cluster}/acls:batch:
     post:
       responses:

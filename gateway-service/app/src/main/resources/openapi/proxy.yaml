@@ -28,7 +28,6 @@ paths:
         in: query
         description: Responds before the write is confirmed.
         schema: {type: boolean}
-      - {$ref: '#/components/parameters/Idempotency-Key'}
       requestBody:
         required: true
         content:
@@ -54,7 +53,6 @@ paths:
         in: query
         description: Responds before the write is confirmed.
         schema: {type: boolean}
-      - {$ref: '#/components/parameters/Idempotency-Key'}
       requestBody:
         required: true
         content:
@@ -94,8 +92,6 @@ paths:
     get:
       tags: [topics (v2)]
       summary: Read the offset range
-      parameters:
-      - {$ref: '#/components/parameters/isolation'}
       responses:
         '200':
           description: The start offset and the end offset.

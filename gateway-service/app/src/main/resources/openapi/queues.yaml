@@ -40,9 +40,6 @@ paths:
       - {$ref: '#/components/parameters/queue_wait'}
       - {$ref: '#/components/parameters/queue_limit'}
       - {$ref: '#/components/parameters/queue_lock'}
-      - {$ref: '#/components/parameters/key_format'}
-      - {$ref: '#/components/parameters/value_format'}
-      - {$ref: '#/components/parameters/decoded'}
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/WorkQueueReceive'}}}}
       responses:
         '200': {description: 'The locked records, if any.', content: {application/json: {schema: {$ref: '#/components/schemas/WorkQueueRecords'}}}}
@@ -108,9 +105,6 @@ paths:
       parameters:
       - {$ref: '#/components/parameters/queue_limit'}
       - {$ref: '#/components/parameters/queue_lock'}
-      - {$ref: '#/components/parameters/key_format'}
-      - {$ref: '#/components/parameters/value_format'}
-      - {$ref: '#/components/parameters/decoded'}
       responses:
         '101': {description: 'The connection is now a WebSocket.'}
 components:

@@ -6,21 +6,6 @@ paths:
       summary: Read
       description: Reads records as JSON, NDJSON, server-sent events or CloudEvents, depending on Accept.
       parameters:
-      - {$ref: '#/components/parameters/from'}
-      - {$ref: '#/components/parameters/to'}
-      - {$ref: '#/components/parameters/partition'}
-      - {$ref: '#/components/parameters/limit'}
-      - {$ref: '#/components/parameters/filter'}
-      - {$ref: '#/components/parameters/search'}
-      - {$ref: '#/components/parameters/key_format'}
-      - {$ref: '#/components/parameters/value_format'}
-      - {$ref: '#/components/parameters/decoded'}
-      - {$ref: '#/components/parameters/isolation'}
-      - {$ref: '#/components/parameters/format'}
-      - {$ref: '#/components/parameters/group'}
-      - {$ref: '#/components/parameters/ack'}
-      - {$ref: '#/components/parameters/on_slow'}
-      - {$ref: '#/components/parameters/on_reset'}
       - name: max_bytes
         in: query
         description: The maximum size of a page.
@@ -127,11 +112,6 @@ paths:
         in: header
         description: return=minimal or respond-async.
         schema: {type: string}
-      - {$ref: '#/components/parameters/key_format'}
-      - {$ref: '#/components/parameters/timestamp'}
-      - {$ref: '#/components/parameters/value_schema_id'}
-      - {$ref: '#/components/parameters/acks'}
-      - {$ref: '#/components/parameters/Idempotency-Key'}
       requestBody:
         required: true
         content:
@@ -179,8 +159,8 @@ paths:
       summary: Append a tombstone
       description: Appends a record with a key and no value.
       parameters:
+      - {name: partition, in: query, description: The target partition., schema: {type: string}}
       - {name: key, in: query, description: The key to delete., schema: {type: string}}
-      - {$ref: '#/components/parameters/key_format'}
       responses:
         '201':
           description: The tombstone was appended.
@@ -210,11 +190,6 @@ paths:
         in: query
         description: The maximum size of the response.
         schema: {type: integer, format: int32}
-      - {$ref: '#/components/parameters/limit'}
-      - {$ref: '#/components/parameters/key_format'}
-      - {$ref: '#/components/parameters/value_format'}
-      - {$ref: '#/components/parameters/decoded'}
-      - {$ref: '#/components/parameters/isolation'}
       responses:
         '200':
           description: The records.
@@ -236,11 +211,6 @@ paths:
       tags: [records]
       summary: Read one record
       description: Reads the record at an offset.
-      parameters:
-      - {$ref: '#/components/parameters/key_format'}
-      - {$ref: '#/components/parameters/value_format'}
-      - {$ref: '#/components/parameters/decoded'}
-      - {$ref: '#/components/parameters/isolation'}
       responses:
         '200':
           description: The record.
@@ -253,21 +223,6 @@ paths:
       summary: Server-Sent Events
       description: Streams records as they are written; resumes from Last-Event-ID.
       parameters:
-      - {$ref: '#/components/parameters/from'}
-      - {$ref: '#/components/parameters/to'}
-      - {$ref: '#/components/parameters/partition'}
-      - {$ref: '#/components/parameters/limit'}
-      - {$ref: '#/components/parameters/filter'}
-      - {$ref: '#/components/parameters/search'}
-      - {$ref: '#/components/parameters/key_format'}
-      - {$ref: '#/components/parameters/value_format'}
-      - {$ref: '#/components/parameters/decoded'}
-      - {$ref: '#/components/parameters/isolation'}
-      - {$ref: '#/components/parameters/format'}
-      - {$ref: '#/components/parameters/group'}
-      - {$ref: '#/components/parameters/ack'}
-      - {$ref: '#/components/parameters/on_slow'}
-      - {$ref: '#/components/parameters/on_reset'}
       - name: Last-Event-ID
         in: header
         description: The id of the last event that the client has received.
@@ -291,22 +246,6 @@ paths:
       tags: [records]
       summary: Read over a WebSocket
       description: Sends every record as a frame. The subprotocol is json.v1.taffrail.io, or bin.v1.taffrail.io if offered.
-      parameters:
-      - {$ref: '#/components/parameters/from'}
-      - {$ref: '#/components/parameters/to'}
-      - {$ref: '#/components/parameters/partition'}
-      - {$ref: '#/components/parameters/limit'}
-      - {$ref: '#/components/parameters/filter'}
-      - {$ref: '#/components/parameters/search'}
-      - {$ref: '#/components/parameters/key_format'}
-      - {$ref: '#/components/parameters/value_format'}
-      - {$ref: '#/components/parameters/decoded'}
-      - {$ref: '#/components/parameters/isolation'}
-      - {$ref: '#/components/parameters/format'}
-      - {$ref: '#/components/parameters/group'}
-      - {$ref: '#/components/parameters/ack'}
-      - {$ref: '#/components/parameters/on_slow'}
-      - {$ref: '#/components/parameters/on_reset'}
       responses:
         '101': {description: The connection is now a WebSocket.}
         '404': {description: No such topic or partition.}
@@ -316,7 +255,6 @@ paths:
       summary: Append over a WebSocket
       description: Each text frame is one record's value.
       parameters:
-      - {$ref: '#/components/parameters/acks'}
       - {name: from, in: query, deprecated: true, description: Has no effect on this route., schema: {type: string}}
       - {name: format, in: query, deprecated: true, description: Has no effect on this route., schema: {type: string}}
       - {name: isolation, in: query, deprecated: true, description: Has no effect on this route., schema: {type: string}}
@@ -356,15 +294,6 @@ paths:
         in: query
         description: A prefix of the keys.
         schema: {type: string}
-      - {$ref: '#/components/parameters/from'}
-      - {$ref: '#/components/parameters/partition'}
-      - {$ref: '#/components/parameters/limit'}
-      - {$ref: '#/components/parameters/filter'}
-      - {$ref: '#/components/parameters/search'}
-      - {$ref: '#/components/parameters/key_format'}
-      - {$ref: '#/components/parameters/value_format'}
-      - {$ref: '#/components/parameters/decoded'}
-      - {$ref: '#/components/parameters/isolation'}
       responses:
         '200':
           description: The latest records, and the token of the next page.
@@ -384,11 +313,6 @@ paths:
       tags: [records]
       summary: Read a key
       description: 'Reads the latest record of a key, or only its value with Accept: application/octet-stream.'
-      parameters:
-      - {$ref: '#/components/parameters/key_format'}
-      - {$ref: '#/components/parameters/value_format'}
-      - {$ref: '#/components/parameters/decoded'}
-      - {$ref: '#/components/parameters/isolation'}
       responses:
         '200':
           description: The record, with its ETag.
@@ -403,13 +327,6 @@ paths:
       tags: [records]
       summary: Write a key
       description: Writes the body as the new value of a key.
-      parameters:
-      - {$ref: '#/components/parameters/key_format'}
-      - {$ref: '#/components/parameters/timestamp'}
-      - {$ref: '#/components/parameters/value_schema_id'}
-      - {$ref: '#/components/parameters/If-Match'}
-      - {$ref: '#/components/parameters/If-None-Match'}
-      - {$ref: '#/components/parameters/Idempotency-Key'}
       requestBody:
         required: true
         content:
@@ -435,11 +352,6 @@ paths:
       tags: [records]
       summary: Delete a key
       description: Writes a tombstone for a key.
-      parameters:
-      - {$ref: '#/components/parameters/key_format'}
-      - {$ref: '#/components/parameters/If-Match'}
-      - {$ref: '#/components/parameters/If-None-Match'}
-      - {$ref: '#/components/parameters/Idempotency-Key'}
       responses:
         '200':
           description: The tombstone was appended.
@@ -456,8 +368,6 @@ paths:
       tags: [records]
       summary: Write to several topics atomically
       description: Atomically writes records to any topics and commits group offsets (each the offset of the last processed record).
-      parameters:
-      - {$ref: '#/components/parameters/Idempotency-Key'}
       requestBody:
         required: true
         content:
@@ -474,7 +384,63 @@ paths:
                   results: {type: array, items: {$ref: '#/components/schemas/AppendedRecord'}}
         '504': {description: The outcome is unknown.}
 components:
+  # Added to each operation that has the name in routes.txt and does not describe it itself.
   parameters:
+    dry_run:
+      name: dry_run
+      in: query
+      description: Validate the request and return its plan, with a plan_id, without applying it.
+      schema: {type: boolean}
+    plan_id:
+      name: plan_id
+      in: query
+      description: Apply exactly the plan of this dry run. Fails with 409 if the target has changed.
+      schema: {type: string}
+    force:
+      name: force
+      in: query
+      description: Applies a change that would remove the last administrator.
+      schema: {type: boolean}
+    create_only:
+      name: create_only
+      in: query
+      description: Fails if the user exists.
+      schema: {type: boolean}
+    async:
+      name: async
+      in: query
+      description: Responds before the write is confirmed.
+      schema: {type: boolean}
+    value:
+      name: value
+      in: query
+      description: Another name for value_format.
+      schema: {type: string}
+    last_event_id:
+      name: last_event_id
+      in: query
+      description: A resume token, which takes precedence over from.
+      schema: {type: string}
+    batch:
+      name: batch
+      in: query
+      description: The maximum number of records that a stream sends at once.
+      schema: {type: integer}
+    credit:
+      name: credit
+      in: query
+      description: How many records the WebSocket sends before it needs a credit frame.
+      schema: {type: integer}
+    envelope:
+      name: envelope
+      in: query
+      description: Each frame is a RecordEnvelope instead of a value.
+      schema: {type: boolean}
+    timeout:
+      name: timeout
+      in: query
+      description: With a REST proxy's media type, how many milliseconds to wait for a record.
+      schema: {type: integer}
     from:
       name: from
       in: query

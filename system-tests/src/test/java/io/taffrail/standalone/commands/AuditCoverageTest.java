@@ -2,8 +2,7 @@ package io.taffrail.standalone.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.gateway.app.routes.AuditedRoutes;
-import io.taffrail.gateway.app.routes.RouteTable;
+import io.taffrail.gateway.http.route.RouteTable;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,7 +27,7 @@ class AuditCoverageTest {
     @Test
     void everyAdministrativeRouteIsAudited() {
         assertThat(
-                        RouteTable.all().keySet().stream()
+                        RouteTable.all().stream()
                                 .filter(route -> !Set.of("GET", "*").contains(route.method()))
                                 .filter(route ->
                                         Stream.of(METADATA_ROUTES, DATA_ROUTES)
@@ -38,6 +37,7 @@ class AuditCoverageTest {
                                                                                 + " "
                                                                                 + route.pattern())
                                                                 .matches())))
-                .containsExactlyInAnyOrderElementsOf(AuditedRoutes.all());
+                .containsExactlyInAnyOrderElementsOf(
+                        RouteTable.all().stream().filter(route -> route.audit() != null).toList());
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.cli.Taffrail;
-import io.taffrail.gateway.app.routes.DestructiveRoutes;
-import io.taffrail.gateway.app.routes.RouteTable;
+import io.taffrail.gateway.http.route.Route;
+import io.taffrail.gateway.http.route.RouteTable;
 import io.taffrail.standalone.Program;
 import io.taffrail.standalone.SecuredNode;
 import io.taffrail.standalone.TaffrailCommand;
@@ -138,11 +138,12 @@ class DestructiveOperationsTest {
     @Test
     void everyRouteThatWritesIsHarmlessOrCovered() throws IOException {
         List<String> destructive =
-                DestructiveRoutes.all().stream()
+                RouteTable.all().stream()
+                        .filter(route -> route.is(Route.Trait.DESTRUCTIVE))
                         .map(route -> route.method() + " " + route.pattern())
                         .toList();
         assertThat(
-                        RouteTable.all().keySet().stream()
+                        RouteTable.all().stream()
                                 .filter(route -> !Set.of("GET", "*").contains(route.method()))
                                 .map(route -> route.method() + " " + route.pattern())
                                 .filter(HARMLESS_ROUTES.asMatchPredicate().negate()))

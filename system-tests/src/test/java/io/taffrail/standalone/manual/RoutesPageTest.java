@@ -2,32 +2,38 @@ package io.taffrail.standalone.manual;
 
 import static java.util.Comparator.comparing;
 
-import io.taffrail.gateway.app.routes.Need;
-import io.taffrail.gateway.app.routes.RouteTable;
-import io.taffrail.gateway.app.routes.RouteTable.Route;
+import io.taffrail.gateway.http.route.Need;
+import io.taffrail.gateway.http.route.Route;
+import io.taffrail.gateway.http.route.RouteTable;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class RoutesPageTest {
 
     @Test
     void thePageListsEveryRouteWithItsPermission() throws IOException {
-        var table = new StringBuilder("| Path | Method | Permission |\n|---|---|---|\n");
-        RouteTable.all().entrySet().stream()
-                .filter(row -> isEndpoint(row.getKey()))
-                .sorted(
-                        Map.Entry.comparingByKey(
-                                comparing(Route::pattern).thenComparing(Route::method)))
-                .forEach(row ->
+        var table =
+                new StringBuilder(
+                        "| Path | Method | Permission | Query parameters | Audit event |\n|---|---|---|---|---|\n");
+        RouteTable.all().stream()
+                .filter(RoutesPageTest::isEndpoint)
+                .sorted(comparing(Route::pattern).thenComparing(Route::method))
+                .forEach(route ->
                         table.append(
-                                "| `%s` | %s | %s |\n"
+                                "| `%s` | %s | %s | %s | %s |\n"
                                         .formatted(
-                                                row.getKey().pattern(),
-                                                row.getKey().method(),
-                                                permission(row.getValue()))));
-
+                                                route.pattern(),
+                                                route.method(),
+                                                permission(route.need()),
+                                                route.parameters().stream()
+                                                        .map(name -> "`" + name + "`")
+                                                        .collect(Collectors.joining(", ")),
+                                                route.audit() == null
+                                                        ? ""
+                                                        : "`" + route.audit().kind() + "`")));
         Manual.assertTables("reference/http-routes.md", Map.of("routes", table.toString()));
     }
 

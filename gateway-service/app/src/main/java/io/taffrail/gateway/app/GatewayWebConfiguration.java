@@ -4,14 +4,12 @@ import io.micrometer.observation.ObservationRegistry;
 import io.taffrail.gateway.app.openapi.ApiDescription;
 import io.taffrail.gateway.app.openapi.AsyncApiController;
 import io.taffrail.gateway.app.openapi.RecordSchemas;
-import io.taffrail.gateway.app.routes.AuditedRoutes;
-import io.taffrail.gateway.app.routes.DestructiveRoutes;
+import io.taffrail.gateway.app.routes.RouteFilter;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.consume.OpenStreams;
 import io.taffrail.gateway.consume.PullConsumers;
 import io.taffrail.gateway.dashboard.Dashboard;
 import io.taffrail.gateway.dashboard.live.LiveFeeds;
-import io.taffrail.gateway.http.UnsupportedHeaders;
 import io.taffrail.gateway.lag.LagRounds;
 import io.taffrail.gateway.lag.LagWatch;
 import io.taffrail.gateway.link.Accounts;
@@ -212,22 +210,7 @@ public class GatewayWebConfiguration {
 
     /** After authentication, for all paths. */
     @Bean
-    FilterRegistrationBean<UnsupportedHeaders> unsupportedHeaders() {
-        var registration = new FilterRegistrationBean<>(new UnsupportedHeaders());
-        registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 5);
-        return registration;
-    }
-
-    /** After authentication, for all paths. */
-    @Bean
-    FilterRegistrationBean<DestructiveRoutes> destructiveRoutes() {
-        var registration = new FilterRegistrationBean<>(new DestructiveRoutes());
-        registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 6);
-        return registration;
-    }
-
-    @Bean
-    FilterRegistrationBean<AuditedRoutes> auditedRoutes(
+    FilterRegistrationBean<RouteFilter> routeFilter(
             ClusterMetadata metadata, ClusterForUsers ports) {
         var accounts = new Accounts(metadata, ports);
         var trail =
@@ -236,8 +219,8 @@ public class GatewayWebConfiguration {
                         (caller, audit) ->
                                 accounts.change(caller, audit)
                                         .thenApply(answer -> answer instanceof Answer.Given<?>));
-        var registration = new FilterRegistrationBean<>(new AuditedRoutes(trail));
-        registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 7);
+        var registration = new FilterRegistrationBean<>(new RouteFilter(trail));
+        registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 6);
         return registration;
     }
 

@@ -27,6 +27,7 @@ import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.rest.HttpStreams;
 import io.taffrail.gateway.rest.KeyedSender;
 import io.taffrail.gateway.rest.PeerClient;
+import io.taffrail.gateway.rest.RouteServlet;
 import io.taffrail.gateway.rest.TopicsServlet;
 import io.taffrail.gateway.rest.WebhookEndpoint;
 import io.taffrail.gateway.rest.WritePipeline;
@@ -42,7 +43,6 @@ import io.taffrail.gateway.transaction.Admission;
 import io.taffrail.gateway.transaction.TransactionPool;
 import io.taffrail.gateway.ws.OpenSockets;
 import io.taffrail.gateway.ws.SocketServices;
-import io.taffrail.gateway.ws.SocketServlet;
 import io.taffrail.gateway.ws.SocketUpgrades;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Scheduler;
@@ -323,12 +323,15 @@ class RecordsConfiguration {
                         time.clock(),
                         recordsIn.counter()::increment,
                         meters);
+        upgrades.addTo(servlet);
         return new ServletRegistrationBean<>(servlet, "/topics", "/topics/*");
     }
 
     @Bean
-    ServletRegistrationBean<SocketServlet> socketServlet(SocketUpgrades upgrades) {
-        return new ServletRegistrationBean<>(new SocketServlet(upgrades), "/ws");
+    ServletRegistrationBean<RouteServlet> socketServlet(SocketUpgrades upgrades) {
+        var servlet = new RouteServlet();
+        servlet.on("socket.multiplex", (call, _) -> upgrades.upgradeMultiplexed(call));
+        return new ServletRegistrationBean<>(servlet, "/ws");
     }
 
     @Bean(destroyMethod = "")

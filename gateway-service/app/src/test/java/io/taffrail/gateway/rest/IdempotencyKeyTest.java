@@ -3,7 +3,8 @@ package io.taffrail.gateway.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.app.routes.RouteTable;
+import io.taffrail.gateway.http.route.Route;
+import io.taffrail.gateway.http.route.RouteTable;
 import io.taffrail.kernel.fault.Rejection;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -148,7 +149,7 @@ class IdempotencyKeyTest {
     @Test
     void everyOtherWriteRejectsAKey() throws Exception {
         List<String> accepting = new ArrayList<>();
-        for (RouteTable.Route route : RouteTable.all().keySet()) {
+        for (Route route : RouteTable.all()) {
             if (!List.of("GET", "*").contains(route.method())) {
                 String path = route.pattern().replaceAll("\\{\\w+}", "0");
                 var response =

@@ -50,6 +50,51 @@ class ReadEndpointTest {
     }
 
     @Test
+    void anUnknownParameterIsReportedWithTheNearestName() throws Exception {
+        addTopic("misspelled", 1);
+        String header = "Taffrail-Ignored-Parameters";
+        var page = http.get("/topics/misspelled/records?limt=1&_=17&a%0D%0Ab&fourth");
+        assertThat(page.statusCode()).isEqualTo(200);
+        assertThat(page.headers().allValues(header))
+                .containsExactly("limt; nearest=limit", "_", "a%0D%0Ab");
+        assertThat(http.get("/topics/misspelled/records?limit=1").headers().allValues(header))
+                .isEmpty();
+        assertThat(http.get("/ui/v1/topics?limt=1").headers().allValues(header))
+                .containsExactly("limt; nearest=limit");
+        var written =
+                http.send(
+                        "POST",
+                        "/topics/misspelled/records?mode=csv&key_colum=id",
+                        BodyPublishers.ofString("id,n\n1,2\n"));
+        assertThat(written.statusCode()).isEqualTo(200);
+        assertThat(written.headers().allValues(header))
+                .containsExactly("key_colum; nearest=key_column");
+    }
+
+    @Test
+    void anInvalidValueOrAParameterThatCannotApplyIsRejected() throws Exception {
+        addTopic("inapplicable", 1);
+        Map<String, String> advice =
+                Map.of(
+                        "records?offset=2", "start with from=",
+                        "records?key=K", "filter=key=K",
+                        "records?decoded=maybe", "Use true or false",
+                        "table?wait=1", "latest record of each key");
+        for (var each : advice.entrySet()) {
+            var response = http.get("/topics/inapplicable/" + each.getKey());
+            assertThat(response.statusCode()).as(each.getKey()).isEqualTo(400);
+            assertThat(response.body()).contains(each.getValue());
+        }
+        var written =
+                http.send(
+                        "POST",
+                        "/topics/inapplicable/records?key_column=id",
+                        BodyPublishers.ofString("id\n1\n"));
+        assertThat(written.statusCode()).isEqualTo(400);
+        assertThat(written.body()).contains("add mode=csv");
+    }
+
+    @Test
     void aPageHasOnlyWhatPassesItsFilterAndGoesOnBehindWhatItRead() throws Exception {
         addTopic("searched", 0);
         for (String value : List.of("a", "b", "b", "a", "b")) {

@@ -174,8 +174,10 @@ public final class CallerAccess {
             return Refusals.of(shown, operation, kind, name);
         }
         if (!access.isUnlimited() && used.size() < USED_MAX) {
+            var permission = new Permission(operation, kind, name);
             var more = new ArrayList<>(used);
-            more.add(new Permission(operation, kind, name));
+            more.remove(permission);
+            more.add(permission);
             used = more;
         }
         return null;

@@ -135,10 +135,17 @@ public final class HttpCall {
         return query.stream().filter(pair -> pair[0].equals(name)).map(pair -> pair[1]).toList();
     }
 
-    /** Whether the parameter is present and not false. */
+    /** A parameter that is true or false. Without a value it is true. */
     public boolean flag(String name) {
-        String value = query(name);
-        return value != null && !value.equals("0") && !value.equals("false");
+        String value = query(name, "false");
+        return switch (value.toLowerCase(Locale.ROOT)) {
+            case "", "true", "1", "yes", "on" -> true;
+            case "false", "0", "no", "off" -> false;
+            default ->
+                    throw new ProblemException(
+                            Problem.badRequest(
+                                    "Invalid " + name + " '" + value + "'. Use true or false."));
+        };
     }
 
     /** A whole number within bounds, or the default. */
@@ -251,7 +258,8 @@ public final class HttpCall {
         response.setHeader("Kafka-Next", token);
     }
 
-    private static List<String> segments(String uri) {
+    /** The decoded segments of a path. */
+    public static List<String> segments(String uri) {
         List<String> segments = new ArrayList<>(6);
         int from = 1;
         while (from < uri.length()) {
@@ -263,7 +271,8 @@ public final class HttpCall {
         return segments;
     }
 
-    static List<String[]> pairs(@Nullable String text) {
+    /** The decoded names and values of a query. */
+    public static List<String[]> pairs(@Nullable String text) {
         List<String[]> pairs = new ArrayList<>();
         if (text == null) {
             return pairs;

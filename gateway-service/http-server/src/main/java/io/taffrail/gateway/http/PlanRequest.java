@@ -3,7 +3,6 @@ package io.taffrail.gateway.http;
 import io.taffrail.plan.Plan;
 import io.taffrail.plan.PlanException;
 import jakarta.servlet.http.HttpServletRequest;
-import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -64,11 +63,6 @@ public record PlanRequest(boolean isDryRun, @Nullable String planId) {
     /** Of a request that has succeeded. */
     public static boolean changedNothing(HttpServletRequest request) {
         return request.getAttribute(UNCHANGED) != null || flag(request, DRY_RUN);
-    }
-
-    /** The names in the query, including repeated ones. */
-    public static List<String> parameterNames(HttpServletRequest request) {
-        return HttpCall.pairs(request.getQueryString()).stream().map(pair -> pair[0]).toList();
     }
 
     /** A parameter of a destructive request that is true or false. Without a value it is true. */

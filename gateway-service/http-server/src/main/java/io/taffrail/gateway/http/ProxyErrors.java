@@ -93,12 +93,8 @@ public final class ProxyErrors {
      */
     private static boolean isOptions(
             HttpServletRequest request, HttpServletResponse response, Problem problem) {
-        boolean isUpgrade = problem.status() == 426;
-        if (!request.getMethod().equals("OPTIONS") || problem.status() != 405 && !isUpgrade) {
+        if (!request.getMethod().equals("OPTIONS") || problem.status() != 405) {
             return false;
-        }
-        if (isUpgrade) {
-            response.setHeader("Allow", "GET");
         }
         response.setStatus(200);
         response.setContentLength(0);

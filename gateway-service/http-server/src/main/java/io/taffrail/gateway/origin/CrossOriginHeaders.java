@@ -1,5 +1,6 @@
 package io.taffrail.gateway.origin;
 
+import io.taffrail.gateway.http.route.RequestRules;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -39,6 +40,7 @@ final class CrossOriginHeaders {
                         "Kafka-Next",
                         "Kafka-Batch",
                         "Idempotency-Replayed",
+                        RequestRules.IGNORED_PARAMETERS,
                         "Retry-After",
                         "Allow"));
         configuration.setMaxAge(REMEMBERED);

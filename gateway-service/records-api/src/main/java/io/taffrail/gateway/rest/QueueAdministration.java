@@ -120,13 +120,13 @@ final class QueueAdministration {
     }
 
     void describe(HttpCall call, String topic, String group) throws IOException {
-        var _ = authorize(call, topic, Operation.DESCRIBE, group, Operation.DESCRIBE);
+        var _ = authorize(call, topic, Operation.DESCRIBE);
         send(call, 200, details(call, topic, group, existing(call, topic, group)));
     }
 
     void put(HttpCall call, String topic, String group, List<ConfigChange> requested)
             throws IOException {
-        TopicImage found = authorize(call, topic, Operation.READ, group, Operation.READ);
+        TopicImage found = authorize(call, topic, Operation.READ);
         WorkQueue queue = queue(call, topic, group);
         Pages.orProblem(QueueStateTopic.unsupported(services.metadata().image()));
         var creation = new QueueCreation(services, call.caller().now().caller());
@@ -242,7 +242,7 @@ final class QueueAdministration {
     }
 
     void delete(HttpCall call, String topic, String group) {
-        TopicImage found = authorize(call, topic, Operation.READ, group, Operation.DELETE);
+        TopicImage found = authorize(call, topic, Operation.READ);
         var _ = existing(call, topic, group);
         Pages.orProblem(services.metadata().image().access().queueDeletionObjection(topic, group));
         PlanRequest.of(call.request())
@@ -262,9 +262,8 @@ final class QueueAdministration {
         call.empty(204);
     }
 
-    private TopicImage authorize(
-            HttpCall call, String topic, Operation onTopic, String group, Operation onGroup) {
-        call.require(onGroup, ResourceKind.GROUP, group);
+    /** The route table has only the permission on the group. */
+    private TopicImage authorize(HttpCall call, String topic, Operation onTopic) {
         call.require(onTopic, ResourceKind.TOPIC, topic);
         return orProblem(services.metadata().topic(topic));
     }

@@ -5,9 +5,9 @@ import static io.taffrail.gateway.rest.ReadEndpoint.orProblem;
 import io.taffrail.gateway.body.Body;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.http.HttpCall;
-import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.http.route.RouteMatch;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.json.JsonFields;
@@ -20,7 +20,6 @@ import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.queue.QueueServices;
 import io.taffrail.gateway.queue.QueueWorker;
 import io.taffrail.gateway.queue.Settlement;
-import io.taffrail.gateway.rest.TopicsServlet.SocketDoor;
 import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.tomcat.RequestConnection;
 import io.taffrail.kernel.access.QuotaKey;
@@ -33,9 +32,9 @@ import io.taffrail.protocol.wire.WorkerSession;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -43,8 +42,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Routes {@code /topics/{t}/queues}, and handles the requests of workers. */
-final class QueueEndpoint {
+/** The handlers of {@code /topics/{t}/queues}. */
+public final class QueueEndpoint {
 
     private static final int BODY_BYTES_MAX = 256 * 1024;
     private static final int REDRIVE_DEFAULT = 100;
@@ -58,11 +57,18 @@ final class QueueEndpoint {
     private final QueueServices services;
     private final BodyReader bodies;
     private final HttpStreams streams;
-    private final SocketDoor sockets;
+    private final WorkerSockets sockets;
     private final QueueAdministration administration;
 
+    /** An interface, because the package of the WebSockets depends on this one. */
+    @FunctionalInterface
+    public interface WorkerSockets {
+        void upgradeWorker(HttpCall call, String topic, String group, QueueWorker.Options options)
+                throws IOException, ServletException;
+    }
+
     QueueEndpoint(
-            QueueServices services, BodyReader bodies, HttpStreams streams, SocketDoor sockets) {
+            QueueServices services, BodyReader bodies, HttpStreams streams, WorkerSockets sockets) {
         this.services = services;
         this.bodies = bodies;
         this.streams = streams;
@@ -70,60 +76,44 @@ final class QueueEndpoint {
         this.administration = new QueueAdministration(services);
     }
 
-    /**
-     * @param rest the at most two segments after {@code queues}
-     */
-    void route(HttpCall call, String topic, List<String> rest)
-            throws IOException, InterruptedException, ServletException {
-        if (rest.isEmpty()) {
-            ServletAnswers.allow(call, "GET");
-            allowParameters(call);
-            administration.list(call, topic);
-            return;
-        }
-        String group = rest.getFirst();
-        if (rest.size() == 2) {
-            work(call, topic, group, rest.getLast());
-            return;
-        }
-        switch (call.method()) {
-            case "PUT" ->
-                    administration.put(
-                            call, topic, group, body(call, QueueAdministration::changes));
-            case "DELETE" -> administration.delete(call, topic, group);
-            default -> {
-                ServletAnswers.allow(call, "GET", "PUT", "DELETE");
-                allowParameters(call);
-                administration.describe(call, topic, group);
-            }
-        }
+    void addTo(RouteServlet servlet) {
+        servlet.on("queues.list", (call, path) -> administration.list(call, path.topic()));
+        servlet.on(
+                "queues.describe",
+                (call, path) -> administration.describe(call, path.topic(), path.group()));
+        servlet.on(
+                "queues.put",
+                (call, path) ->
+                        administration.put(
+                                call,
+                                path.topic(),
+                                path.group(),
+                                body(call, QueueAdministration::changes)));
+        servlet.on(
+                "queues.delete",
+                (call, path) -> administration.delete(call, path.topic(), path.group()));
+        servlet.on("queues.receive", (call, path) -> receive(call, worker(call, path)));
+        servlet.on("queues.settle", this::settle);
+        servlet.on(
+                "queues.redrive",
+                (call, path) -> redrive(call, orProblem(worker(call, path).queue())));
+        servlet.on(
+                "queues.socket",
+                (call, path) -> {
+                    // An HTTP error says more than a close code.
+                    var _ = worker(call, path);
+                    sockets.upgradeWorker(call, path.topic(), path.group(), options(call));
+                });
     }
 
-    private void work(HttpCall call, String topic, String group, String operation)
-            throws IOException, InterruptedException, ServletException {
-        Settlement.Kind kind = Settlement.Kind.of(operation);
-        if (kind == null && !Set.of("receive", "redrive", "ws").contains(operation)) {
-            throw new ProblemException(
-                    Problem.notFound(
-                            "a queue has no operation %s: use receive, ack, nack, reject, renew, redrive or ws"
-                                    .formatted(operation)));
-        }
-        ServletAnswers.allow(call, operation.equals("ws") ? "GET" : "POST");
-        QueueWorker worker =
-                orProblem(
-                        QueueWorker.open(
-                                services, call.caller(), topic, group, WorkerSession.UNLIMITED));
-        if (kind != null) {
-            allowParameters(call);
-            settle(call, worker, body(call, fields -> Settlement.parse(kind, fields, Set.of())));
-        } else if (operation.equals("receive")) {
-            receive(call, worker);
-        } else if (operation.equals("redrive")) {
-            redrive(call, orProblem(worker.queue()));
-        } else {
-            allowParameters(call, "limit", "lock", "key_format", "value_format", "decoded");
-            sockets.upgradeWorker(call, topic, group, options(call));
-        }
+    private QueueWorker worker(HttpCall call, RouteMatch path) {
+        return orProblem(
+                QueueWorker.open(
+                        services,
+                        call.caller(),
+                        path.topic(),
+                        path.group(),
+                        WorkerSession.UNLIMITED));
     }
 
     private static QueueWorker.Options options(HttpCall call) {
@@ -143,7 +133,6 @@ final class QueueEndpoint {
 
     private void receive(HttpCall call, QueueWorker worker)
             throws IOException, InterruptedException {
-        allowParameters(call, "limit", "wait", "lock", "key_format", "value_format", "decoded");
         QueueWorker.Options options = options(call);
         int waitMs = ReadEndpoint.waitMs(call);
         List<String> finished =
@@ -234,8 +223,11 @@ final class QueueEndpoint {
         out.flush();
     }
 
-    private static void settle(HttpCall call, QueueWorker worker, Settlement asked)
-            throws IOException {
+    private void settle(HttpCall call, RouteMatch path) throws IOException, InterruptedException {
+        QueueWorker worker = worker(call, path);
+        Settlement.Kind kind =
+                Objects.requireNonNull(Settlement.Kind.of(path.segments().getLast()));
+        Settlement asked = body(call, fields -> Settlement.parse(kind, fields, Set.of()));
         List<QueueResult> results = orProblem(worker.settle(asked).join());
         Pages.orProblem(asked.commonError(results));
         JsonBytes out = asked.appendResults(new JsonBytes(256).ascii("{"), results).ascii("}\n");
@@ -261,7 +253,6 @@ final class QueueEndpoint {
     }
 
     private void redrive(HttpCall call, WorkQueue queue) throws IOException, InterruptedException {
-        allowParameters(call);
         RedriveRequest request = body(call, RedriveRequest::of);
         long limit = request.limit();
         if (limit < 1 || limit > QueueWorker.LIMIT_MAX) {
@@ -325,22 +316,6 @@ final class QueueEndpoint {
             return read.apply(JsonFields.of(new JsonObject(text, 0, text.length)));
         } catch (IllegalArgumentException e) {
             throw new ProblemException(Problem.badRequest(String.valueOf(e.getMessage())));
-        }
-    }
-
-    static void allowParameters(HttpCall call, String... known) {
-        Set<String> seen = new HashSet<>();
-        for (String name : PlanRequest.parameterNames(call.request())) {
-            if (!List.of(known).contains(name) || !seen.add(name)) {
-                throw new ProblemException(
-                        Problem.badRequest(
-                                "The query parameter %s is unknown or repeated. This route accepts %s."
-                                        .formatted(
-                                                name,
-                                                known.length == 0
-                                                        ? "none"
-                                                        : String.join(", ", known))));
-            }
         }
     }
 }

@@ -236,8 +236,6 @@ final class ReadEndpoint {
     private void proxyArray(HttpCall call, ResumeToken positions, int waitMs)
             throws IOException, InterruptedException {
         refuseOrder(call);
-        SubscribeQuery.refuse(
-                call, "search with GET /topics/{t}/records?partition=P&search=..", "search");
         DataFormat format = ProxyFormats.accepted(call);
         var query =
                 new Pages.Query(

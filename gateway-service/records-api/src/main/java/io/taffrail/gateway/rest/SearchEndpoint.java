@@ -115,14 +115,6 @@ final class SearchEndpoint {
     /** The latest record of each key, as a page, or all of them as lines or events. */
     void table(HttpCall call, String topic, Map<TopicPartition, TablePart> tables)
             throws IOException, InterruptedException {
-        SubscribeQuery.refuse(
-                call,
-                "a table contains the latest record of each key: omit the parameter, or use"
-                        + " /topics/{topic}/records",
-                "to",
-                "order",
-                "wait",
-                "group");
         boolean isEvents = call.accepts("text/event-stream");
         boolean isLines = call.accepts("application/x-ndjson") || call.accepts("application/jsonl");
         if (isEvents || isLines) {

@@ -40,12 +40,7 @@ public final class SubscribeQuery {
      */
     public static SubscribeOptions parse(
             HttpCall call, String topics, Framing framing, String from, int batchMax, long nowMs) {
-        refuse(
-                call,
-                "a subscription has no end: filter it with filter=, or use GET /topics/{t}/records",
-                "search",
-                "to",
-                "order");
+        refuse(call, "only JSON pages of records can be ordered", "order");
         return new SubscribeOptions(
                 right(call, topics),
                 partitions(call),
@@ -73,7 +68,6 @@ public final class SubscribeQuery {
 
     /** The group that the subscriber joins, or null. */
     public static @Nullable GroupOptions group(HttpCall call) {
-        refuse(call, "for a share group, use /topics/{t}/queues/{group}/ws", "group_type");
         try {
             return GroupOptions.parse(
                     call.query("group", ""), call.query("ack", ""), partitions(call));

@@ -15,16 +15,13 @@ import io.taffrail.gateway.transaction.TransactionResults;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.runtime.Clock;
-import jakarta.servlet.http.HttpServlet;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
 /**
  * {@code POST /transactions}: records of several topics and offsets of groups, written as a whole
  * or not at all. Responds when they are committed.
  */
-public final class TransactionsServlet extends HttpServlet {
+public final class TransactionsServlet extends RouteServlet {
     private static final long serialVersionUID = 1L;
 
     private final transient WritePipeline pipeline;
@@ -33,16 +30,11 @@ public final class TransactionsServlet extends HttpServlet {
     public TransactionsServlet(WritePipeline pipeline, Clock clock) {
         this.pipeline = pipeline;
         this.clock = clock;
-    }
-
-    @Override
-    protected void service(HttpServletRequest request, HttpServletResponse response)
-            throws IOException {
-        ServletAnswers.answer(request, response, this::post);
+        on("transactions.write", (call, _) -> post(call));
     }
 
     private void post(HttpCall call) throws IOException, InterruptedException {
-        ServletAnswers.allow(call, "POST");
+
         CallerAccess caller = call.caller();
         Rejected objection = caller.end();
         if (objection == null) {

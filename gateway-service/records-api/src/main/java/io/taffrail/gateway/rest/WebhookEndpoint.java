@@ -7,6 +7,7 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.http.route.RouteMatch;
 import io.taffrail.gateway.json.JsonFields;
 import io.taffrail.gateway.json.JsonObject;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
@@ -69,65 +70,47 @@ public final class WebhookEndpoint {
         this.bodies = bodies;
     }
 
-    /**
-     * @param rest the at most two segments after {@code webhooks}
-     */
-    void route(HttpCall call, String topic, List<String> rest)
-            throws IOException, InterruptedException {
-        call.response().setHeader("Cache-Control", "no-store");
-        if (rest.isEmpty()) {
-            allow(call, "GET");
-            list(call, topic);
-            return;
-        }
-        var id = new Webhook.Id(topic, rest.getFirst());
-        if (rest.size() == 2) {
-            operate(call, id, rest.getLast());
-            return;
-        }
-        ServletAnswers.allow(call, "GET", "PUT", "DELETE");
-        switch (call.method()) {
-            case "PUT" -> put(call, id);
-            case "DELETE" -> delete(call, id);
-            default -> {
-                QueueEndpoint.allowParameters(call);
-                authorize(call, id, Operation.DESCRIBE, Operation.DESCRIBE);
-                send(call, 200, views.details(call, existing(id)));
-            }
+    void addTo(RouteServlet servlet) {
+        servlet.on("webhooks.list", uncached((call, path) -> list(call, path.topic())));
+        servlet.on("webhooks.describe", uncached((call, path) -> describe(call, id(path))));
+        servlet.on("webhooks.put", uncached((call, path) -> put(call, id(path))));
+        servlet.on("webhooks.delete", uncached((call, path) -> delete(call, id(path))));
+        servlet.on("webhooks.rotate", uncached((call, path) -> rotate(call, id(path))));
+        servlet.on("webhooks.test", uncached((call, path) -> test(call, id(path))));
+        servlet.on("webhooks.attempts", uncached((call, path) -> attempts(call, id(path))));
+    }
+
+    private static RouteServlet.Handler uncached(RouteServlet.Handler handler) {
+        return (call, path) -> {
+            call.response().setHeader("Cache-Control", "no-store");
+            handler.handle(call, path);
+        };
+    }
+
+    private static Webhook.Id id(RouteMatch path) {
+        return new Webhook.Id(path.topic(), path.get("name"));
+    }
+
+    private void describe(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
+        authorize(call, id, Operation.DESCRIBE);
+        send(call, 200, views.details(call, existing(id)));
+    }
+
+    private void test(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
+        authorize(call, id, Operation.READ);
+        var _ = QueueEndpoint.body(bodies, call, WebhookEndpoint::noFields);
+        Webhook webhook = existing(id);
+        if (!owners.forward(call, id)) {
+            send(call, 200, WebhookViews.attempt(orProblem(workers.test(webhook))));
         }
     }
 
-    private void operate(HttpCall call, Webhook.Id id, String operation)
-            throws IOException, InterruptedException {
-        switch (operation) {
-            case "rotate" -> {
-                ServletAnswers.allow(call, "POST");
-                rotate(call, id);
-            }
-            case "test" -> {
-                allow(call, "POST");
-                authorize(call, id, Operation.READ, Operation.READ);
-                var _ = QueueEndpoint.body(bodies, call, WebhookEndpoint::noFields);
-                Webhook webhook = existing(id);
-                if (!owners.forward(call, id)) {
-                    send(call, 200, WebhookViews.attempt(orProblem(workers.test(webhook))));
-                }
-            }
-            case "attempts" -> {
-                allow(call, "GET");
-                authorize(call, id, Operation.READ, Operation.READ);
-                var _ = existing(id);
-                if (!owners.forward(call, id)) {
-                    var attempts =
-                            orProblem(workers.attempts(id)).stream().map(WebhookViews::attempt);
-                    send(call, 200, Map.of("attempts", attempts.toList()));
-                }
-            }
-            default ->
-                    throw new ProblemException(
-                            Problem.notFound(
-                                    "a webhook has no operation %s: use rotate, test or attempts"
-                                            .formatted(operation)));
+    private void attempts(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
+        authorize(call, id, Operation.READ);
+        var _ = existing(id);
+        if (!owners.forward(call, id)) {
+            var attempts = orProblem(workers.attempts(id)).stream().map(WebhookViews::attempt);
+            send(call, 200, Map.of("attempts", attempts.toList()));
         }
     }
 
@@ -152,7 +135,7 @@ public final class WebhookEndpoint {
     }
 
     private void put(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
-        authorize(call, id, Operation.READ, Operation.READ);
+        authorize(call, id, Operation.READ);
         var _ = orProblem(services.metadata().topic(id.topic()));
         Pages.orProblem(QueueStateTopic.unsupported(services.metadata().image()));
         Webhook before = find(id);
@@ -283,7 +266,7 @@ public final class WebhookEndpoint {
     }
 
     private void rotate(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
-        authorize(call, id, Operation.READ, Operation.READ);
+        authorize(call, id, Operation.READ);
         Webhook before = existing(id);
         List<Secret> secrets = QueueEndpoint.body(bodies, call, fields -> rotated(before, fields));
         PlanRequest.of(call.request())
@@ -320,7 +303,7 @@ public final class WebhookEndpoint {
     }
 
     private void delete(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
-        authorize(call, id, Operation.DELETE, Operation.READ);
+        authorize(call, id, Operation.DELETE);
         Webhook webhook = existing(id);
         PlanRequest plan = PlanRequest.of(call.request());
         if (!plan.isDryRun() && owners.forward(call, id)) {
@@ -334,13 +317,8 @@ public final class WebhookEndpoint {
         call.empty(204);
     }
 
-    private static void allow(HttpCall call, String method) {
-        ServletAnswers.allow(call, method);
-        QueueEndpoint.allowParameters(call);
-    }
-
-    private static void authorize(
-            HttpCall call, Webhook.Id id, Operation onGroup, Operation onTopic) {
+    /** The route table has only the permission on the topic. */
+    private static void authorize(HttpCall call, Webhook.Id id, Operation onGroup) {
         // A webhook would outlive the token, and ignore its restrictions.
         if (call.caller().scope() != null) {
             Pages.orProblem(
@@ -349,7 +327,6 @@ public final class WebhookEndpoint {
                             "a browser token is not valid for webhooks: use a password or an API key"));
         }
         call.require(onGroup, ResourceKind.GROUP, id.group());
-        call.require(onTopic, ResourceKind.TOPIC, id.topic());
     }
 
     private @Nullable Webhook find(Webhook.Id id) {

@@ -9,13 +9,12 @@ import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.queue.QueueWorker;
+import io.taffrail.gateway.rest.QueueEndpoint.WorkerSockets;
+import io.taffrail.gateway.rest.RouteServlet;
 import io.taffrail.gateway.rest.SubscribeQuery;
-import io.taffrail.gateway.rest.TopicsServlet.SocketDoor;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.gateway.stream.Framing;
 import io.taffrail.gateway.stream.SubscribeOptions;
-import io.taffrail.kernel.access.Operation;
-import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
@@ -23,7 +22,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Upgrades HTTP requests to sockets with a session, or answers with an HTTP error. */
-public final class SocketUpgrades implements SocketDoor {
+public final class SocketUpgrades implements WorkerSockets {
 
     private static final List<Subprotocol> BOTH = List.of(Subprotocol.JSON_V1, Subprotocol.BIN_V1);
 
@@ -35,23 +34,23 @@ public final class SocketUpgrades implements SocketDoor {
         this.sockets = sockets;
     }
 
-    @Override
-    public void upgrade(HttpCall call, String topics, boolean isProduce)
-            throws IOException, ServletException {
-        if (isProduce) {
-            // Before the handshake, since a refusal in HTTP says more than a close code.
-            call.require(Operation.WRITE, ResourceKind.TOPIC, topics);
-            Acks acks = acks(call);
-            CallerAccess caller = call.caller();
-            boolean isEnvelope = call.flag("envelope") || "record".equals(call.query("mode"));
-            open(
-                    call,
-                    Handshake.subprotocol(call, List.of(Subprotocol.JSON_V1)),
-                    socket ->
-                            new TopicProduceSession(
-                                    socket, services, caller, topics, acks, isEnvelope));
-            return;
-        }
+    /** Adds the handlers of the sockets under {@code /topics}. */
+    public void addTo(RouteServlet topics) {
+        topics.on("socket.subscribe", (call, path) -> subscribe(call, path.topic()));
+        topics.on("socket.produce", (call, path) -> produce(call, path.topic()));
+    }
+
+    private void produce(HttpCall call, String topic) throws IOException, ServletException {
+        Acks acks = acks(call);
+        CallerAccess caller = call.caller();
+        boolean isEnvelope = call.flag("envelope") || "record".equals(call.query("mode"));
+        upgrade(
+                call,
+                socket ->
+                        new TopicProduceSession(socket, services, caller, topic, acks, isEnvelope));
+    }
+
+    private void subscribe(HttpCall call, String topics) throws IOException, ServletException {
         // One record per frame is easiest to read; clients choose larger frames with batch.
         Framing framing = call.query("batch") == null ? Framing.FRAME : Framing.ELEMENT;
         Subprotocol subprotocol = Handshake.subprotocol(call, BOTH);

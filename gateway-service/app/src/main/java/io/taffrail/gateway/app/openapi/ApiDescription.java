@@ -14,11 +14,11 @@ import io.swagger.v3.oas.models.parameters.PathParameter;
 import io.swagger.v3.oas.models.parameters.QueryParameter;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import io.swagger.v3.oas.models.responses.ApiResponses;
-import io.taffrail.gateway.app.routes.DestructiveRoutes;
-import io.taffrail.gateway.app.routes.RouteTable.Route;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProxyErrors;
+import io.taffrail.gateway.http.route.Route;
+import io.taffrail.gateway.http.route.RouteTable;
 import io.taffrail.kernel.Release;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +26,6 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -35,8 +34,8 @@ import org.springframework.core.io.ClassPathResource;
 
 /**
  * Completes what springdoc derives from the controllers. It adds the files in {@code openapi/},
- * which describe the servlets, and then what all operations have in common: an id, path parameters,
- * errors and dry runs.
+ * which describe the servlets, and then what all operations have in common: an id, the parameters
+ * of the route table, errors and dry runs.
  */
 public final class ApiDescription implements OpenApiCustomizer {
     private static final List<String> FILES =
@@ -62,7 +61,13 @@ public final class ApiDescription implements OpenApiCustomizer {
                 .forEach((path, item) ->
                         item.readOperationsMap()
                                 .forEach((method, operation) ->
-                                        complete(api, new Route(method.name(), path), operation)));
+                                        complete(api, route(method, path), operation)));
+    }
+
+    private static Route route(PathItem.HttpMethod method, String path) {
+        return Objects.requireNonNull(
+                RouteTable.of(method.name(), path),
+                () -> method + " " + path + " has no row in routes.txt");
     }
 
     /** Springdoc assumes 200 for a {@code ResponseEntity<Void>}. */
@@ -116,7 +121,7 @@ public final class ApiDescription implements OpenApiCustomizer {
             return;
         }
         if (written.getParameters() != null) {
-            written.getParameters().forEach(derived::addParametersItem);
+            written.getParameters().forEach(each -> addIfAbsent(derived, each));
         }
         if (written.getRequestBody() != null) {
             derived.setRequestBody(written.getRequestBody());
@@ -148,8 +153,10 @@ public final class ApiDescription implements OpenApiCustomizer {
                                                         NUMERIC_VARIABLES.contains(name)
                                                                 ? "integer"
                                                                 : "string"))));
-        if (DestructiveRoutes.all().contains(route)) {
-            addDryRun(api, route, operation);
+        route.parameters().forEach(name -> addIfAbsent(operation, shared(api, name)));
+        route.headers().forEach(name -> addIfAbsent(operation, shared(api, name)));
+        if (route.is(Route.Trait.DESTRUCTIVE)) {
+            addPlan(api, operation);
         }
         ApiResponses responses = operation.getResponses();
         responses.putIfAbsent("default", new ApiResponse().description("The request failed."));
@@ -200,22 +207,14 @@ public final class ApiDescription implements OpenApiCustomizer {
         return id.toString();
     }
 
-    private static void addDryRun(OpenAPI api, Route route, Operation operation) {
-        Map<String, String> descriptions =
-                Map.of(
-                        PlanRequest.DRY_RUN,
-                        "Validate the request and return its plan, with a plan_id, without applying it.",
-                        PlanRequest.PLAN_ID,
-                        "Apply exactly the plan of this dry run. Fails with 409 if the target has changed.");
-        for (String name : DestructiveRoutes.parameters(route)) {
-            String type = name.matches("dry_run|force|create_only|async") ? "boolean" : "string";
-            addIfAbsent(
-                    operation,
-                    new QueryParameter()
-                            .name(name)
-                            .schema(ofType(type))
-                            .description(descriptions.get(name)));
-        }
+    /** The description of a parameter that its operation does not describe itself. */
+    private static Parameter shared(OpenAPI api, String name) {
+        return api.getComponents()
+                .getParameters()
+                .getOrDefault(name, new QueryParameter().name(name).schema(ofType("string")));
+    }
+
+    private static void addPlan(OpenAPI api, Operation operation) {
         ApiResponse ok =
                 operation
                         .getResponses()

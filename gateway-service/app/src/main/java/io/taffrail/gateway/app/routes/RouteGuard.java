@@ -4,6 +4,9 @@ import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProxyErrors;
+import io.taffrail.gateway.http.route.Need;
+import io.taffrail.gateway.http.route.Route;
+import io.taffrail.gateway.http.route.RouteTable;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.HandlerMapping;
 
-/** Refuses who lacks the right that {@link RouteTable} names, before a controller of Spring's. */
+/** Checks the permission in the {@link RouteTable} before a Spring controller runs. */
 public final class RouteGuard implements HandlerInterceptor {
 
     @Override
@@ -36,7 +39,8 @@ public final class RouteGuard implements HandlerInterceptor {
         String pattern =
                 String.valueOf(
                         request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE));
-        Need need = RouteTable.of(request.getMethod(), pattern);
+        Route route = RouteTable.of(request.getMethod(), pattern);
+        Need need = route == null ? null : route.need();
         Rejected objection = objection(need, caller, variables(request));
         if (objection != null) {
             ProxyErrors.answerByPath(request, response, Problem.of(objection));

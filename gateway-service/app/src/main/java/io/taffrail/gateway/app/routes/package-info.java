@@ -1,4 +1,7 @@
-/** The routes of a gateway, and the right that each needs. Any thread may ask. */
+/**
+ * Applies the route table to requests: validation, authorization and auditing. Any thread may call
+ * it.
+ */
 @NullMarked
 package io.taffrail.gateway.app.routes;
 

@@ -2,7 +2,8 @@ package io.taffrail.gateway.app.openapi;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.taffrail.gateway.app.routes.RouteTable.Route;
+import io.taffrail.gateway.http.route.Route;
+import io.taffrail.gateway.http.route.RouteTable;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.InvalidSchema;
 import io.taffrail.schema.format.Misfit;
@@ -28,7 +29,7 @@ final class OpenApiDocument {
         for (var path : root.get("paths").properties()) {
             for (var method : path.getValue().properties()) {
                 operations.put(
-                        new Route(method.getKey().toUpperCase(Locale.ROOT), path.getKey()),
+                        RouteTable.of(method.getKey().toUpperCase(Locale.ROOT), path.getKey()),
                         method.getValue());
             }
         }

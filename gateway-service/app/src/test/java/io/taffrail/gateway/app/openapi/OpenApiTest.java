@@ -1,11 +1,11 @@
 package io.taffrail.gateway.app.openapi;
 
+import org.assertj.core.api.SoftAssertions;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.app.routes.RouteTable;
-import io.taffrail.gateway.app.routes.RouteTable.Route;
+import io.taffrail.gateway.http.route.RouteTable;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -59,9 +59,26 @@ class OpenApiTest {
     void theDocumentAndTheRouteTableHaveTheSameRoutes() {
         assertThat(document.operations().keySet())
                 .containsExactlyInAnyOrderElementsOf(
-                        RouteTable.all().keySet().stream()
+                        RouteTable.all().stream()
                                 .filter(route -> !route.pattern().matches(NOT_DESCRIBED))
                                 .toList());
+    }
+
+    @Test
+    void theTableKnowsEveryQueryParameterOfTheControllersAndTheDocument() {
+        var softly = new SoftAssertions();
+document.operations().forEach((route, operation) -> softly.assertThat(
+                                        operation
+                                                .path("parameters")
+                                                .valueStream()
+                                                .filter(each ->
+                                                        each.get("in").asString().equals("query"))
+                                                .filter(each ->
+                                                        !each.path("deprecated").asBoolean(false))
+                                                .map(each -> each.get("name").asString()))
+                                .as(route.toString())
+                                .containsExactlyInAnyOrderElementsOf(route.parameters()));
+softly.assertAll();
     }
 
     @Test
@@ -115,7 +132,7 @@ class OpenApiTest {
     void aMissingUndeclaredOrMistypedFieldIsAViolation() throws Exception {
         JsonNode page =
                 document.operations()
-                        .get(new Route("GET", "/topics/{topic}/records"))
+                        .get(RouteTable.of("GET", "/topics/{topic}/records"))
                         .at("/responses/200");
 
         for (String fields : List.of("", ",\"next\":\"n\",\"more\":1", ",\"next\":1")) {

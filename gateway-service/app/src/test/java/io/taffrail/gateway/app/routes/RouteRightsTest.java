@@ -3,7 +3,9 @@ package io.taffrail.gateway.app.routes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.SecuredGateway;
-import io.taffrail.gateway.app.routes.RouteTable.Route;
+import io.taffrail.gateway.http.route.Need;
+import io.taffrail.gateway.http.route.Route;
+import io.taffrail.gateway.http.route.RouteTable;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import java.io.InputStream;
@@ -89,16 +91,15 @@ class RouteRightsTest {
      * Those that delete something come last. The session is for those who are not signed in, and
      * the controller's own routes are where a controller is.
      */
-    static Stream<Map.Entry<Route, Need>> rows() {
-        return RouteTable.all().entrySet().stream()
-                .filter(row -> !row.getKey().pattern().startsWith("/controller/"))
-                .filter(row -> !row.getKey().pattern().equals("/ui/v1/session"))
-                .filter(row -> !row.getKey().method().equals("*"))
-                .filter(row -> !row.getKey().pattern().contains("*"))
+    static Stream<Route> rows() {
+        return RouteTable.all().stream()
+                .filter(row -> !row.pattern().startsWith("/controller/"))
+                .filter(row -> !row.pattern().equals("/ui/v1/session"))
+                .filter(row -> !row.method().equals("*"))
+                .filter(row -> !row.pattern().contains("*"))
                 .sorted(
-                        Comparator.comparing((Map.Entry<Route, Need> row) ->
-                                        row.getKey().method().equals("DELETE"))
-                                .thenComparing(row -> row.getKey().toString()));
+                        Comparator.comparing((Route row) -> row.method().equals("DELETE"))
+                                .thenComparing(row -> row.toString()));
     }
 
     private static String path(Route route, String name) {
@@ -148,11 +149,11 @@ class RouteRightsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void everyRouteAsksForItsRight(Map.Entry<Route, Need> row) throws Exception {
-        Route route = row.getKey();
-        boolean isOpen = row.getValue() instanceof Need.Nothing;
+    void everyRouteAsksForItsRight(Route route) throws Exception {
+
+        boolean isOpen = route.need() instanceof Need.Nothing;
         boolean isForSome =
-                row.getValue() instanceof Need.Right || row.getValue() instanceof Need.InBody;
+                route.need() instanceof Need.Right || route.need() instanceof Need.InBody;
 
         Said stranger = ask(route, HIDDEN);
         Said guesser = ask(route, HIDDEN, "Authorization", SecuredGateway.basic("root", "x"));
@@ -172,7 +173,7 @@ class RouteRightsTest {
     @Test
     void whatOneMayNotSeeIsInNoAnswer() throws Exception {
         var leaks = new ArrayList<String>();
-        for (Route route : rows().map(Map.Entry::getKey).toList()) {
+        for (Route route : rows().toList()) {
             if (route.method().equals("GET")) {
                 Said said = ask(route, SHOWN, "Authorization", SecuredGateway.basic("reader"));
                 if (said.text().contains(HIDDEN)) {

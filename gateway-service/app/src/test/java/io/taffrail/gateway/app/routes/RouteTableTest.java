@@ -3,20 +3,26 @@ package io.taffrail.gateway.app.routes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.gateway.app.routes.RouteTable.Route;
+import io.taffrail.gateway.http.route.Route;
+import io.taffrail.gateway.http.route.RouteTable;
+import io.taffrail.gateway.rest.RouteServlet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.web.servlet.handler.AbstractUrlHandlerMapping;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfoHandlerMapping;
 
 /** Every route that the gateway answers has its row. */
 class RouteTableTest {
+
+    private record Mapped(String method, String pattern) {}
 
     private static MemoryGateway gateway;
 
@@ -32,7 +38,7 @@ class RouteTableTest {
 
     @Test
     void everyRouteOfSpringHasARow() {
-        var routes = new ArrayList<Route>();
+        var routes = new ArrayList<Mapped>();
         gateway.beans(RequestMappingInfoHandlerMapping.class)
                 .forEach(mapping ->
                         mapping.getHandlerMethods()
@@ -42,27 +48,39 @@ class RouteTableTest {
                 .forEach(mapping ->
                         mapping.getHandlerMap()
                                 .keySet()
-                                .forEach(pattern -> routes.add(new Route("GET", pattern))));
+                                .forEach(pattern -> routes.add(new Mapped("GET", pattern))));
 
         assertThat(routes).hasSizeGreaterThan(80);
         assertThat(withoutRow(routes)).isEmpty();
     }
 
-    private static List<Route> routes(RequestMappingInfo info) {
+    private static List<Mapped> routes(RequestMappingInfo info) {
         var methods = new TreeSet<String>();
         info.getMethodsCondition().getMethods().forEach(method -> methods.add(method.name()));
         if (methods.isEmpty()) {
             methods.add("*");
         }
         return info.getPatternValues().stream()
-                .flatMap(pattern -> methods.stream().map(method -> new Route(method, pattern)))
+                .flatMap(pattern -> methods.stream().map(method -> new Mapped(method, pattern)))
                 .toList();
     }
 
-    private static List<Route> withoutRow(List<Route> routes) {
+    private static List<Mapped> withoutRow(List<Mapped> routes) {
         return routes.stream()
                 .filter(route -> RouteTable.of(route.method(), route.pattern()) == null)
                 .toList();
+    }
+
+    @Test
+    void theServletsHaveExactlyTheHandlersOfTheTable() {
+        var supplied = new TreeSet<>(List.of("registry"));
+        for (ServletRegistrationBean<?> each : gateway.beans(ServletRegistrationBean.class)) {
+            if (each.getServlet() instanceof RouteServlet servlet) {
+                supplied.addAll(servlet.handlerNames());
+            }
+        }
+        assertThat(RouteTable.all().stream().map(Route::handler).filter(Objects::nonNull))
+                .hasSameElementsAs(supplied);
     }
 
     @Test

@@ -40,14 +40,16 @@ final class ConsumerEndpoint {
     private static final long BYTES_DEFAULT = 8L << 20;
     private static final long BYTES_MAX = 64L << 20;
 
-    /** Kafka's own bound is the length of a topic's name. */
+    private static final Set<String> PARTITIONS = Set.of("partitions");
+
     private final Subscriptions subscriptions;
 
     ConsumerEndpoint(Subscriptions subscriptions) {
         this.subscriptions = subscriptions;
     }
 
-    void subscribe(HttpCall call, PullConsumer consumer, ConsumerBody body) {
+    void subscribe(HttpCall call, PullConsumer consumer, byte[] bytes) throws IOException {
+        ConsumerBody body = ConsumerBody.of(call, bytes, Set.of("topics", "topic_pattern"));
         List<String> topics = body.topics();
         String pattern = body.settings().get("topic_pattern");
         if (topics != null && pattern != null) {
@@ -77,7 +79,8 @@ final class ConsumerEndpoint {
         send(call, out.ascii("]}"));
     }
 
-    void assign(HttpCall call, PullConsumer consumer, ConsumerBody body) {
+    void assign(HttpCall call, PullConsumer consumer, byte[] bytes) throws IOException {
+        ConsumerBody body = ConsumerBody.of(call, bytes, PARTITIONS);
         Set<TopicPartition> partitions = body.partitions();
         if (partitions == null) {
             throw ConsumerBody.unprocessable("the body has no \"partitions\"");
@@ -140,8 +143,9 @@ final class ConsumerEndpoint {
      * Commits offsets. The kind of client decides what its offsets mean. Strimzi's bridge answers
      * without a body.
      */
-    void commit(HttpCall call, PullConsumer consumer, ConsumerBody body)
+    void commit(HttpCall call, PullConsumer consumer, byte[] bytes)
             throws IOException, InterruptedException {
+        ConsumerBody body = ConsumerBody.of(call, bytes, Set.of("offsets"));
         boolean isNext = consumer.options().offsets() == Offsets.OF_NEXT;
         Map<TopicPartition, Long> given = body.offsets();
         Map<TopicPartition, Long> next = new LinkedHashMap<>();
@@ -169,7 +173,8 @@ final class ConsumerEndpoint {
     }
 
     /** Some clients cannot send a body with GET, so the query will do as well. */
-    void committed(HttpCall call, PullConsumer consumer, ConsumerBody body) throws IOException {
+    void committed(HttpCall call, PullConsumer consumer, byte[] bytes) throws IOException {
+        ConsumerBody body = ConsumerBody.of(call, bytes, PARTITIONS);
         Collection<TopicPartition> partitions = body.partitions();
         List<String> query = call.queryAll("partition");
         if (!query.isEmpty()) {
@@ -194,7 +199,9 @@ final class ConsumerEndpoint {
         send(call, out.ascii("]}"));
     }
 
-    void seek(HttpCall call, PullConsumer consumer, ConsumerBody body) throws InterruptedException {
+    void seek(HttpCall call, PullConsumer consumer, byte[] bytes)
+            throws IOException, InterruptedException {
+        ConsumerBody body = ConsumerBody.of(call, bytes, Set.of("offsets", "timestamps"));
         Map<TopicPartition, Long> offsets = body.offsets();
         Map<TopicPartition, Long> positions =
                 new LinkedHashMap<>(offsets == null ? Map.of() : offsets);
@@ -211,7 +218,12 @@ final class ConsumerEndpoint {
         call.empty(204);
     }
 
-    void seek(HttpCall call, PullConsumer consumer, ConsumerBody body, StartPosition to)
+    ConsumersServlet.BodyHandler<PullConsumer> seekTo(StartPosition to) {
+        return (call, consumer, bytes) ->
+                seek(call, consumer, ConsumerBody.of(call, bytes, PARTITIONS), to);
+    }
+
+    private void seek(HttpCall call, PullConsumer consumer, ConsumerBody body, StartPosition to)
             throws InterruptedException {
         Set<TopicPartition> partitions = body.partitions();
         if (partitions == null) {

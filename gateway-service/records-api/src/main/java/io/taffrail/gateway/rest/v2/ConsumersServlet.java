@@ -8,36 +8,25 @@ import io.taffrail.gateway.consume.PullRefused;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.http.ProxyErrors;
+import io.taffrail.gateway.http.route.RouteMatch;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.origin.ClientAddress;
 import io.taffrail.gateway.rest.PathSegment;
 import io.taffrail.gateway.rest.PeerClient;
+import io.taffrail.gateway.rest.RouteServlet;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.Subscriptions;
-import io.taffrail.kernel.access.Operation;
-import io.taffrail.kernel.access.ResourceKind;
-import jakarta.servlet.http.HttpServlet;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Everything under {@code /consumers}: makes instances, finds them, here or on another gateway, and
- * turns what is refused into version 2's errors.
+ * Creates the REST consumers under {@code /consumers}, and finds them here or on another gateway.
  */
-public final class ConsumersServlet extends HttpServlet {
+public final class ConsumersServlet extends RouteServlet {
     private static final long serialVersionUID = 1L;
-    private static final Logger LOG = LoggerFactory.getLogger(ConsumersServlet.class);
-    private static final Set<String> PARTITIONS = Set.of("partitions");
 
     private final transient PullConsumers consumers;
-    private final transient ConsumerEndpoint endpoint;
+
     private final transient PeerGateways peers;
     private final transient BodyReader bodies;
 
@@ -47,63 +36,88 @@ public final class ConsumersServlet extends HttpServlet {
             PeerClient peers,
             BodyReader bodies) {
         this.consumers = consumers;
-        this.endpoint = new ConsumerEndpoint(subscriptions);
+
         this.peers = new PeerGateways(subscriptions::image, peers);
         this.bodies = bodies;
+        var endpoint = new ConsumerEndpoint(subscriptions);
+        on("consumers.create", translating((call, path) -> create(call, path.group())));
+        on(
+                "consumers.delete",
+                forwarding((call, path, _) -> {
+                    consumers.delete(call.caller(), path.group(), path.get("instance"));
+                    call.empty(204);
+                }));
+        onInstance(
+                "consumers.subscription",
+                (call, consumer, _) -> endpoint.subscription(call, consumer));
+        onInstance("consumers.subscribe", endpoint::subscribe);
+        onInstance(
+                "consumers.unsubscribe",
+                (call, consumer, _) -> {
+                    consumer.unsubscribe();
+                    call.empty(204);
+                });
+        onInstance(
+                "consumers.assignments",
+                (call, consumer, _) -> endpoint.assignments(call, consumer));
+        onInstance("consumers.assign", endpoint::assign);
+        onInstance("consumers.poll", (call, consumer, _) -> endpoint.records(call, consumer));
+        onInstance("consumers.committed", endpoint::committed);
+        onInstance("consumers.commit", endpoint::commit);
+        onInstance("consumers.seek", endpoint::seek);
+        onInstance("consumers.seek-to-beginning", endpoint.seekTo(new StartPosition.Earliest()));
+        onInstance("consumers.seek-to-end", endpoint.seekTo(new StartPosition.Latest()));
+    }
+
+    /** Handles a request whose body has been read. */
+    @FunctionalInterface
+    interface BodyHandler<T> {
+        void handle(HttpCall call, T target, byte[] body) throws IOException, InterruptedException;
     }
 
     @Override
-    protected void service(HttpServletRequest request, HttpServletResponse response)
-            throws IOException {
-        try {
-            route(new HttpCall(request, response));
-        } catch (PullRefused e) {
-            if (e.reason() == PullRefused.Reason.UNKNOWN_INSTANCE) {
-                response.setHeader(PeerGateways.NOT_HERE, "1");
-            }
-            ProxyErrors.answer(request, response, PullProblems.of(e));
-        } catch (ProblemException e) {
-            ProxyErrors.answer(request, response, e.problem());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            ProxyErrors.answer(
-                    request, response, Problem.overloaded("the gateway is shutting down"));
-        } catch (IOException e) {
-            // The client has gone, so there is no answer.
-            LOG.debug(
-                    "{} {} ended: {}", request.getMethod(), request.getRequestURI(), e.toString());
-        } catch (RuntimeException e) {
-            LOG.error("{} {} failed", request.getMethod(), request.getRequestURI(), e);
-            ProxyErrors.answer(
-                    request,
-                    response,
-                    new Problem(
-                            500,
-                            500,
-                            "internal",
-                            "Internal error",
-                            "internal error in the gateway; see its log",
-                            true));
-        }
+    protected boolean supportsHead() {
+        return false;
     }
 
-    private void route(HttpCall call) throws IOException, InterruptedException {
-        List<String> path = call.segments();
-        boolean isInstance =
-                path.size() >= 4
-                        && path.get(2).equals("instances")
-                        && !path.get(1).isEmpty()
-                        && !path.get(3).isEmpty();
-        if (path.size() == 2 && !path.get(1).isEmpty()) {
-            allow(call, "POST");
-            call.require(Operation.READ, ResourceKind.GROUP, path.get(1));
-            create(call, path.get(1));
-        } else if (isInstance) {
-            instance(
-                    call, path.get(1), path.get(3), String.join("/", path.subList(4, path.size())));
-        } else {
-            throw unknown(call);
-        }
+    private void onInstance(String name, BodyHandler<PullConsumer> handler) {
+        on(
+                name,
+                forwarding((call, path, body) -> {
+                    try (var use =
+                            consumers.use(call.caller(), path.group(), path.get("instance"))) {
+                        handler.handle(call, use.consumer(), body);
+                    }
+                }));
+    }
+
+    private Handler forwarding(BodyHandler<RouteMatch> local) {
+        return translating((call, path) -> {
+            String name = path.get("instance");
+            try (Body body = bodies.read(call.request())) {
+                if (consumers.has(path.group(), name)
+                        || !peers.pass(call, body.bytes(), path.group(), name)) {
+                    local.handle(call, path, body.bytes());
+                }
+            }
+        });
+    }
+
+    private static Handler translating(Handler handler) {
+        return (call, path) -> {
+            if (path.segments().contains("")) {
+                throw new ProblemException(
+                        Problem.notFound(call.path() + " has an empty group or instance name"));
+            }
+            try {
+                handler.handle(call, path);
+            } catch (PullRefused e) {
+                if (e.reason() == PullRefused.Reason.UNKNOWN_INSTANCE) {
+                    call.response().setHeader(PeerGateways.NOT_HERE, "1");
+                }
+                throw new ProblemException(PullProblems.of(e));
+            }
+        };
     }
 
     private void create(HttpCall call, String group) throws IOException, InterruptedException {
@@ -131,122 +145,5 @@ public final class ConsumersServlet extends HttpServlet {
                 + PathSegment.of(consumer.group())
                 + "/instances/"
                 + PathSegment.of(consumer.name());
-    }
-
-    private void instance(HttpCall call, String group, String name, String what)
-            throws IOException, InterruptedException {
-        try (Body body = bodies.read(call.request())) {
-            instance(call, group, name, what, body.bytes());
-        }
-    }
-
-    private void instance(HttpCall call, String group, String name, String what, byte[] body)
-            throws IOException, InterruptedException {
-        if (!consumers.has(group, name) && peers.pass(call, body, group, name)) {
-            return;
-        }
-        if (what.isEmpty()) {
-            allow(call, "DELETE");
-            consumers.delete(call.caller(), group, name);
-            call.empty(204);
-            return;
-        }
-        try (var use = consumers.use(call.caller(), group, name)) {
-            instance(call, use.consumer(), what, body);
-        }
-    }
-
-    private void instance(HttpCall call, PullConsumer consumer, String what, byte[] bytes)
-            throws IOException, InterruptedException {
-        switch (what) {
-            case "subscription" -> {
-                switch (call.method()) {
-                    case "POST" ->
-                            endpoint.subscribe(
-                                    call,
-                                    consumer,
-                                    ConsumerBody.of(
-                                            call, bytes, Set.of("topics", "topic_pattern")));
-                    case "DELETE" -> {
-                        consumer.unsubscribe();
-                        call.empty(204);
-                    }
-                    default -> {
-                        allow(call, "GET", "POST", "DELETE");
-                        endpoint.subscription(call, consumer);
-                    }
-                }
-            }
-            case "assignments" -> {
-                if (call.method().equals("POST")) {
-                    endpoint.assign(call, consumer, ConsumerBody.of(call, bytes, PARTITIONS));
-                } else {
-                    allow(call, "GET", "POST");
-                    endpoint.assignments(call, consumer);
-                }
-            }
-            case "records" -> {
-                allow(call, "GET");
-                endpoint.records(call, consumer);
-            }
-            case "offsets" -> {
-                if (call.method().equals("POST")) {
-                    endpoint.commit(
-                            call, consumer, ConsumerBody.of(call, bytes, Set.of("offsets")));
-                } else {
-                    allow(call, "GET", "POST");
-                    endpoint.committed(call, consumer, ConsumerBody.of(call, bytes, PARTITIONS));
-                }
-            }
-            case "positions" -> {
-                allow(call, "POST");
-                endpoint.seek(
-                        call,
-                        consumer,
-                        ConsumerBody.of(call, bytes, Set.of("offsets", "timestamps")));
-            }
-            case "positions/beginning" -> {
-                allow(call, "POST");
-                endpoint.seek(
-                        call,
-                        consumer,
-                        ConsumerBody.of(call, bytes, PARTITIONS),
-                        new StartPosition.Earliest());
-            }
-            case "positions/end" -> {
-                allow(call, "POST");
-                endpoint.seek(
-                        call,
-                        consumer,
-                        ConsumerBody.of(call, bytes, PARTITIONS),
-                        new StartPosition.Latest());
-            }
-            default -> throw unknown(call);
-        }
-    }
-
-    /** GET does not stand for HEAD here: it is no reading that can be done twice. */
-    private static void allow(HttpCall call, String... methods) {
-        if (List.of(methods).contains(call.method())) {
-            return;
-        }
-        String allowed = String.join(", ", methods);
-        call.response().setHeader("Allow", allowed);
-        throw new ProblemException(
-                new Problem(
-                        405,
-                        405,
-                        "method-not-allowed",
-                        "Method not allowed",
-                        call.method() + " is not allowed on this resource: use " + allowed,
-                        false));
-    }
-
-    private static ProblemException unknown(HttpCall call) {
-        return new ProblemException(
-                Problem.notFound(
-                        "no endpoint at "
-                                + call.path()
-                                + ": see /openapi.json for the available endpoints"));
     }
 }

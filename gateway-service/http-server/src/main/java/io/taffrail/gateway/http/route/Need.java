@@ -1,4 +1,4 @@
-package io.taffrail.gateway.app.routes;
+package io.taffrail.gateway.http.route;
 
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;

@@ -1,0 +1,121 @@
+package io.taffrail.gateway.http.route;
+
+import io.taffrail.gateway.http.HttpCall;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the rows of {@code routes.txt}, which describes its own format. */
+public final class RouteTable {
+
+    /** Where the container goes with what has failed; clients find nothing there. */
+    public static final String ERRORS = "/error";
+
+    private static final String ANY = "*";
+    private static final String SOCKET = "/ws";
+
+    /** Files of libraries, whose routes have their versions in them. */
+    private static final List<String> LIBRARIES = List.of("/swagger-ui", "/webjars/");
+
+    /** The TypeScript client, health checks, and how to sign in. */
+    private static final List<String> OPEN =
+            List.of(
+                    "/client.js",
+                    "/healthz",
+                    "/healthy",
+                    "/readyz",
+                    "/ready",
+                    "/status/ready",
+                    "/_health",
+                    "/actuator/health",
+                    "/ui/v1/session");
+
+    private static final List<Route> ROUTES = RouteFile.read("routes.txt");
+    private static final Map<String, Route> BY_NAME =
+            ROUTES.stream().collect(Collectors.toMap(Route::toString, route -> route));
+
+    /** By their first segment. A literal segment takes precedence over a variable. */
+    private static final Map<String, List<Route>> BY_ROOT =
+            ROUTES.stream()
+                    .filter(route -> !route.segments().isEmpty() && !route.pattern().contains("*"))
+                    .sorted(
+                            Comparator.comparingLong(route ->
+                                    route.segments().stream().filter(Route::isVariable).count()))
+                    .collect(Collectors.groupingBy(route -> route.segments().getFirst()));
+
+    private RouteTable() {}
+
+    public static List<Route> all() {
+        return ROUTES;
+    }
+
+    /**
+     * The row with exactly this pattern, or null.
+     *
+     * @param method HEAD has the row of GET
+     */
+    public static @Nullable Route of(String method, String pattern) {
+        if (LIBRARIES.stream().anyMatch(pattern::startsWith)) {
+            return BY_NAME.get(ANY + " /**");
+        }
+        Route exact = BY_NAME.get((method.equals("HEAD") ? "GET" : method) + " " + pattern);
+        return exact == null ? BY_NAME.get(ANY + " " + pattern) : exact;
+    }
+
+    /** The rows whose paths begin with the same segment. */
+    public static List<Route> near(List<String> segments) {
+        return segments.isEmpty()
+                ? List.of()
+                : BY_ROOT.getOrDefault(segments.getFirst(), List.of());
+    }
+
+    /** The row for these decoded segments, or null. HEAD has the row of GET. */
+    public static @Nullable RouteMatch find(String method, List<String> segments) {
+        String wanted = method.equals("HEAD") ? "GET" : method;
+        for (Route route : near(segments)) {
+            if (route.matches(segments) && route.method().equals(wanted)) {
+                return new RouteMatch(route, segments);
+            }
+        }
+        return null;
+    }
+
+    /** The row of a request, whether a servlet, the schema registry or Spring will handle it. */
+    static @Nullable RouteMatch find(HttpServletRequest request) {
+        String method = request.getMethod();
+        String uri = request.getRequestURI();
+        if (uri.contains(";")) {
+            // Spring drops the rest of such a segment, but the servlets keep it in the name.
+            RouteMatch match = find(method, HttpCall.segments(uri.replaceAll(";[^/]*", "")));
+            if (match != null && match.route().handler() == null) {
+                return match;
+            }
+        }
+        List<String> segments = HttpCall.segments(uri);
+        // The schema registry also serves its routes below a context.
+        boolean isInContext = segments.size() > 2 && segments.getFirst().equals("contexts");
+        return find(method, isInContext ? segments.subList(2, segments.size()) : segments);
+    }
+
+    /**
+     * Whether some route at that path may need nothing, so that the request may go on without a
+     * user. A page says whose a socket is in its first frame. By the path as the web server has
+     * decoded it; the guard knows the route.
+     */
+    public static boolean mayBeOpen(HttpServletRequest request) {
+        if (request.getServletPath().equals(SOCKET) && request.getHeader("Upgrade") != null) {
+            return true;
+        }
+        String inside = request.getPathInfo();
+        String path = request.getServletPath() + (inside == null ? "" : inside);
+        boolean isPage =
+                path.equals("/")
+                        || path.equals("/ui")
+                        || path.startsWith("/ui/") && !path.startsWith("/ui/v1/");
+        return isPage
+                || OPEN.stream().anyMatch(open -> path.equals(open) || path.startsWith(open + "/"));
+    }
+}

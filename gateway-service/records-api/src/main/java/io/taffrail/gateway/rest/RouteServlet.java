@@ -1,0 +1,141 @@
+package io.taffrail.gateway.rest;
+
+import io.taffrail.gateway.http.DryRunResult;
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.http.ProxyErrors;
+import io.taffrail.gateway.http.route.Need;
+import io.taffrail.gateway.http.route.Route;
+import io.taffrail.gateway.http.route.RouteMatch;
+import io.taffrail.gateway.http.route.RouteTable;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.ResourceKind;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the row of a request in the {@link RouteTable}, checks its permission, calls its handler,
+ * and turns exceptions into responses. A plain servlet, because Spring MVC adds more time to a
+ * request than a record takes.
+ */
+public class RouteServlet extends HttpServlet {
+
+    private static final long serialVersionUID = 1L;
+    private static final Logger LOG = LoggerFactory.getLogger(RouteServlet.class);
+
+    private final transient Map<String, Handler> handlers = new HashMap<>();
+
+    @FunctionalInterface
+    public interface Handler {
+        void handle(HttpCall call, RouteMatch path)
+                throws IOException, InterruptedException, ServletException;
+    }
+
+    /** Supplies the handler that the route table names. Call it before the servlet is in use. */
+    public final void on(String name, Handler handler) {
+        handlers.put(name, handler);
+    }
+
+    public final Set<String> handlerNames() {
+        return Set.copyOf(handlers.keySet());
+    }
+
+    /** False if a GET changes something, so that its response must not be discarded. */
+    protected boolean supportsHead() {
+        return true;
+    }
+
+    @Override
+    protected final void service(HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
+        try {
+            dispatch(new HttpCall(request, response));
+        } catch (DryRunResult result) {
+            new HttpCall(request, response).json(200, result.toJson());
+        } catch (ProblemException e) {
+            ProxyErrors.answerByPath(request, response, e.problem());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            ProxyErrors.answerByPath(
+                    request, response, Problem.overloaded("the gateway is shutting down"));
+        } catch (IncompleteAnswer e) {
+            LOG.warn(
+                    "{} {} was aborted: {}",
+                    request.getMethod(),
+                    request.getRequestURI(),
+                    e.getMessage());
+            throw e;
+        } catch (IOException e) {
+            // The client has gone, so the failure cannot be reported.
+            LOG.debug(
+                    "{} {} ended: {}", request.getMethod(), request.getRequestURI(), e.toString());
+        } catch (RuntimeException | ServletException e) {
+            LOG.error("{} {} failed", request.getMethod(), request.getRequestURI(), e);
+            String detail = "internal error in the gateway; see its log";
+            ProxyErrors.answerByPath(
+                    request,
+                    response,
+                    new Problem(500, 500, "internal", "Internal error", detail, true));
+        }
+    }
+
+    private void dispatch(HttpCall call)
+            throws IOException, InterruptedException, ServletException {
+        RouteMatch path = RouteTable.find(call.method(), call.segments());
+        Handler handler = path == null ? null : handlers.get(path.route().handler());
+        if (path == null || handler == null || (call.method().equals("HEAD") && !supportsHead())) {
+            throw new ProblemException(unmatched(call));
+        }
+        if (path.route().need() instanceof Need.Right(var operation, var kind, String variable)
+                && variable != null) {
+            String name = path.get(variable);
+            // A read can name several topics.
+            if (operation == Operation.READ && kind == ResourceKind.TOPIC) {
+                List.of(name.split(",", -1)).forEach(each -> call.require(operation, kind, each));
+            } else {
+                call.require(operation, kind, name);
+            }
+        }
+        handler.handle(call, path);
+    }
+
+    private Problem unmatched(HttpCall call) {
+        List<String> path = call.segments();
+        List<Route> siblings =
+                RouteTable.near(path).stream()
+                        .filter(route -> handlers.containsKey(route.handler()))
+                        .filter(route -> route.segments().size() == path.size())
+                        .filter(route -> route.matchesStart(path, path.size() - 1))
+                        .toList();
+        String allowed =
+                siblings.stream()
+                        .filter(route -> route.matches(path))
+                        .map(Route::method)
+                        .collect(Collectors.joining(", "));
+        if (!allowed.isEmpty()) {
+            call.response().setHeader("Allow", allowed);
+            String detail = call.method() + " is not allowed on this resource: use " + allowed;
+            return new Problem(405, 405, "method-not-allowed", "Method not allowed", detail, false);
+        }
+        String endings =
+                siblings.stream()
+                        .map(route -> route.segments().getLast())
+                        .distinct()
+                        .collect(Collectors.joining(", "));
+        String advice = endings.isEmpty() ? "" : "end the path with one of " + endings + ", or ";
+        return Problem.notFound(
+                "no endpoint at %s: %ssee /openapi.json for the available endpoints"
+                        .formatted(call.path(), advice));
+    }
+}
