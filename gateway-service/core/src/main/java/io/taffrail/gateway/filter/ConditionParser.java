@@ -5,6 +5,9 @@ import io.taffrail.gateway.filter.Condition.HeaderIs;
 import io.taffrail.gateway.filter.Condition.KeyIs;
 import io.taffrail.gateway.filter.Condition.KeyStartsWith;
 import io.taffrail.gateway.filter.Condition.ValueAt;
+import io.taffrail.gateway.json.JsonScanner;
+import io.taffrail.gateway.json.JsonText;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -82,30 +85,72 @@ public final class ConditionParser {
         return text.startsWith("\"") && text.endsWith("\"");
     }
 
-    private static @Nullable Condition valueAt(Expression expression) {
+    private static @Nullable Condition valueAt(Expression written) {
+        Expression expression = withSingleEquals(written);
         JsonPointer pointer = JsonPointer.parse(expression.name());
+        String operand = expression.operand();
         boolean isSpaced = !expression.equals(expression.stripped());
-        boolean hasSpacesAround =
-                expression.name().endsWith(" ") && expression.operand().startsWith(" ");
         boolean isComparison = expression.operator() != Operator.EQUAL;
-        boolean isStray = STRAY_SIGN.matcher(expression.operand()).matches();
-        if (pointer == null || hasSpacesAround || isStray || (isComparison && isSpaced)) {
+        if (pointer == null || (isSpaced && (isComparison || !expression.equals(written)))) {
+            return null;
+        }
+        if (isInQuotes(operand.strip())) {
+            String content = isSpaced ? null : unquote(operand);
+            return content == null ? null : new ValueAt(pointer, expression.operator(), content);
+        }
+        boolean hasSpacesAround = expression.name().endsWith(" ") && operand.startsWith(" ");
+        if (hasSpacesAround || STRAY_SIGN.matcher(operand).matches()) {
             return null;
         }
         // As in the text /orders/<id>, where nothing is compared.
-        boolean hasNoBound = expression.operand().matches("|.*[<>].*");
+        boolean hasNoBound = operand.matches("|.*[<>].*");
         if (isComparison && expression.operator() != Operator.NOT_EQUAL && hasNoBound) {
             return null;
         }
-        return new ValueAt(pointer, expression.operator(), expression.operand());
+        return new ValueAt(pointer, expression.operator(), operand);
+    }
+
+    /** Reads {@code ==}, {@code ===} and {@code !==} as programming languages do. */
+    private static Expression withSingleEquals(Expression expression) {
+        return expression.operator() == Operator.EQUAL
+                        || expression.operator() == Operator.NOT_EQUAL
+                ? new Expression(
+                        expression.name(),
+                        expression.operator(),
+                        expression.operand().replaceFirst("^=+", ""))
+                : expression;
+    }
+
+    private static boolean isInQuotes(String operand) {
+        return operand.length() >= 2
+                && (isQuoted(operand) || (operand.startsWith("'") && operand.endsWith("'")));
+    }
+
+    /**
+     * Double quotes make a JSON string, and single quotes have no escapes. Null if it is invalid.
+     */
+    private static @Nullable String unquote(String operand) {
+        if (operand.startsWith("'")) {
+            return operand.substring(1, operand.length() - 1);
+        }
+        byte[] json = operand.getBytes(StandardCharsets.UTF_8);
+        return JsonScanner.isJson(json, 0, json.length)
+                ? new String(JsonText.contentOf(json, 0, json.length), StandardCharsets.UTF_8)
+                : null;
     }
 
     private static String advice(String text) {
         if (text.isBlank() || text.equals("\"\"")) {
             return "specify what to search for";
         }
-        Expression expression = Expression.cut(text);
-        String meant = expression == null ? null : meant(expression.stripped());
+        Expression cut = Expression.cut(text);
+        Expression expression = cut == null ? null : withSingleEquals(cut).stripped();
+        if (expression != null
+                && isInQuotes(expression.operand())
+                && unquote(expression.operand()) == null) {
+            return "a value in double quotes must be a JSON string, in which \" and \\ are escaped with \\";
+        }
+        String meant = expression == null ? null : meant(expression);
         String quoted = "the text in quotes, \"" + text + "\"";
         boolean isNoAdvice = meant == null || meant.equals(text);
         return isNoAdvice ? "use " + quoted : "use " + meant + ", or " + quoted;

@@ -54,12 +54,47 @@ class ConditionParserTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    /a==London | EQUAL | London
+                    /a==5 | EQUAL | 5
+                    /a==='London' | EQUAL | London
+                    /a="London" | EQUAL | London
+                    /a!="London" | NOT_EQUAL | London
+                    /a!=="London" | NOT_EQUAL | London
+                    /a>="2026-01" | GREATER_OR_EQUAL | 2026-01
+                    /a="=x" | EQUAL | =x
+                    /a=">5" | EQUAL | >5
+                    /a="'x'" | EQUAL | 'x'
+                    /a="\\"x\\"" | EQUAL | "x"
+                    /a=5" | EQUAL | 5"
+                    """)
+    void aPointerAcceptsDoubleEqualsAndQuotes(String text, Operator operator, String operand) {
+        assertThat(parse(text))
+                .isEqualTo(new ValueAt(new JsonPointer(List.of("a")), operator, operand));
+    }
+
+    @Test
+    void anInvalidQuotedValueIsRejectedAndAKeyIsLiteral() {
+        assertThatThrownBy(() -> parse("/a=\"C:\\dir\""))
+                .hasMessageContaining("must be a JSON string");
+        assertThat(parse("key==a")).isEqualTo(new KeyIs("=a"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
             value = {
                 "total=5 | /total=5",
                 "total >= 5 | /total>=5",
                 "/total=>5 | /total>=5",
                 "/total=<5 | /total<=5",
-                "/total==5 | /total=5",
+                "/total == 5 | /total=5",
+                "/city== London | /city=London",
+                "/city = \"London\" | /city=\"London\"",
+                "/city= \"London\" | /city=\"London\"",
+                "value.city==London | /city=London",
                 "/total<>5 | /total!=5",
                 "/total > 5 | /total>5",
                 "/total = 5 | /total=5",

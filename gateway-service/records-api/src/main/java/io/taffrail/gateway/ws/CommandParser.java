@@ -22,6 +22,7 @@ import io.taffrail.gateway.stream.Shape;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.SubscribeOptions;
 import io.taffrail.gateway.transaction.TransactionReader;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -327,7 +328,14 @@ final class CommandParser {
         List<String> conditions = new ArrayList<>();
         JsonObject each = filter.object();
         while (each.next()) {
-            conditions.add(each.name() + "=" + each.text());
+            // The quotes keep a pointer's value literal.
+            boolean isQuoted = each.name().startsWith("/") && each.isString();
+            conditions.add(
+                    each.name()
+                            + "="
+                            + (isQuoted
+                                    ? new String(each.raw(), StandardCharsets.UTF_8)
+                                    : each.text()));
         }
         return RecordFilter.parse(conditions);
     }
