@@ -17,18 +17,18 @@ import io.taffrail.gateway.stream.StatelessReader;
 import io.taffrail.gateway.stream.StatelessReader.Reading;
 import io.taffrail.gateway.stream.StatelessReader.Slice;
 import io.taffrail.gateway.tomcat.RequestConnection;
-import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers with pages of records. A short page has a Content-Length; a long one is sent while it is
+ * Reads pages of records, partition by partition or in time order. A long page is sent while it is
  * read, so that only a part of it is in memory.
  */
 final class Pages {
@@ -42,11 +42,15 @@ final class Pages {
     private static final int FETCH_BYTES = 1024 * 1024;
 
     /** What was fetched, one of its records, and that record as JSON, whose array grows by half. */
-    private static final int HEAP_PER_FETCHED_BYTE = 4;
+    static final int HEAP_PER_FETCHED_BYTE = 4;
 
     private static final int PART_BYTES = 32 * 1024;
 
+    /** What JSON adds to a record: its position, time and field names. */
+    private static final int JSON_BYTES = 160;
+
     private final StatelessReader reader;
+    private final TimeOrder timeOrder;
     private final RequestMemory memory;
 
     /**
@@ -93,7 +97,8 @@ final class Pages {
         }
     }
 
-    Pages(StatelessReader reader, RequestMemory memory) {
+    Pages(StatelessReader reader, TimeOrder timeOrder, RequestMemory memory) {
+        this.timeOrder = timeOrder;
         this.reader = reader;
         this.memory = memory;
     }
@@ -104,6 +109,59 @@ final class Pages {
         if (!sendNow(call, query, form, mayWait)) {
             query.awaitRecords(reader, call);
             sendNow(call, query, form, false);
+        }
+    }
+
+    /**
+     * Selects the records by their timestamps first, and then encodes only those, so that the
+     * memory does not grow with the number of partitions.
+     */
+    void sendInTimeOrder(HttpCall call, Query query, PageForm form)
+            throws IOException, InterruptedException {
+        TimeOrder.Selection selection = timeOrder.select(query);
+        // Records that the filter skipped count as read, and markers do not.
+        boolean hasNothing =
+                selection.order().length == 0
+                        && (query.filter() == null || selection.next().equals(query.from()));
+        if (hasNothing && query.waitMs() > 0 && query.ends().isEmpty()) {
+            query.awaitRecords(reader, call);
+            selection = timeOrder.select(query);
+        }
+        int[] order = selection.order();
+        try (HeldBytes held = memory.hold()) {
+            orProblem(held.reserve(2 * selection.bytes() + (long) JSON_BYTES * order.length));
+            Reading reading =
+                    reader.of(query.isolation())
+                            .readUpTo(selection.next(), query.positions(), query.filter());
+            LongStream.Builder boundaries = LongStream.builder().add(0);
+            while (!reading.isEnded()) {
+                orProblem(fetch(reading, FIRST_FETCH_BYTES, form, held, boundaries));
+            }
+            long[] starts = boundaries.build().toArray();
+            if (starts.length != order.length + 1) {
+                throw new ProblemException(
+                        Problem.overloaded(
+                                "records were deleted while the page was being read: request it again"));
+            }
+            new PageWriter(call, form)
+                    .writeLastPart(
+                            held.size(),
+                            out -> writeInOrder(held, starts, order, out),
+                            selection.next(),
+                            "");
+        }
+    }
+
+    private static void writeInOrder(HeldBytes held, long[] starts, int[] order, OutputStream out)
+            throws IOException {
+        byte[] part = new byte[PART_BYTES];
+        for (int i = 0; i < order.length; i++) {
+            long end = starts[order[i] + 1] - (i == order.length - 1 ? 1 : 0);
+            for (long at = starts[order[i]]; at < end; at += part.length) {
+                int length = (int) Math.min(part.length, end - at);
+                held.copy(at, part, 0, length);
+                out.write(part, 0, length);
+            }
         }
     }
 
@@ -129,7 +187,8 @@ final class Pages {
                 orProblem(fill(reading, form, held, HELD_BYTES));
             }
             if (reading.isEnded()) {
-                sendWhole(call, form, held, query.next(reading.next()));
+                new PageWriter(call, form)
+                        .writeLastPart(held.size(), drain(held), query.next(reading.next()), "");
             } else {
                 sendLong(call, query, form, held, reading);
             }
@@ -157,59 +216,39 @@ final class Pages {
                         || reading.next().nextOffsets().equals(query.positions()));
     }
 
-    private static void sendWhole(HttpCall call, PageForm form, HeldBytes held, ResumeToken next)
-            throws IOException {
-        byte[] begin = ascii(form.begin());
-        byte[] end = end(form, next);
-        dropLastComma(held);
-        begin(call, form, next);
-        call.response().setContentLengthLong(begin.length + held.size() + end.length);
-        OutputStream out = call.response().getOutputStream();
-        out.write(begin);
-        call.caller().uses(QuotaKey.CONSUMER_BYTE_RATE, held.size());
-        held.writeTo(out);
-        out.write(end);
-    }
-
     private void sendLong(HttpCall call, Query query, PageForm form, HeldBytes held, Reading begun)
             throws IOException, InterruptedException {
+        var page = new PageWriter(call, form);
         Reading reading = begun;
-        ResumeToken next = reading.next();
         if (form.isArray()) {
-            // The header with the next position is sent before the first record, so the end is
-            // looked up first.
-            next = endOf(reading);
+            ResumeToken next = endOf(reading);
+            page.announce(query.next(next));
             reading =
                     reader.of(query.isolation()).readUpTo(next, query.positions(), query.filter());
             held.cut(0);
         }
-        begin(call, form, query.next(next));
-        OutputStream out = call.response().getOutputStream();
-        out.write(ascii(form.begin()));
-        boolean isFirst = true;
         ReadRight right = query.right(call);
         Rejected failure = null;
-        while (held.size() > 0 || (failure == null && !reading.isEnded())) {
+        while (failure == null && !reading.isEnded()) {
             if (held.size() > 0) {
-                dropLastComma(held);
-                if (!isFirst) {
-                    out.write(',');
-                }
-                isFirst = false;
-                call.caller().uses(QuotaKey.CONSUMER_BYTE_RATE, held.size());
-                held.writeTo(out);
-                held.cut(0);
+                page.writePart(held.size(), drain(held));
             }
-            if (failure == null && !reading.isEnded()) {
-                failure = right.objection();
-            }
+            failure = right.objection();
             failure = failure == null ? fillOn(reading, form, held) : failure;
         }
         if (failure != null && form.isArray()) {
             throw new IncompleteAnswer(failure.message());
         }
         // A page may end early; the next one then begins there.
-        out.write(end(form, query.next(reading.next())));
+        page.writeLastPart(held.size(), drain(held), query.next(reading.next()), "");
+    }
+
+    private static PageWriter.Records drain(HeldBytes held) {
+        return out -> {
+            held.cut(held.size() - 1);
+            held.writeTo(out);
+            held.cut(0);
+        };
     }
 
     /** Reads on without keeping the records. */
@@ -239,42 +278,52 @@ final class Pages {
      */
     private @Nullable Rejected fill(Reading reading, PageForm form, HeldBytes held, int bytesMax)
             throws InterruptedException {
-        while (!reading.isEnded() && held.size() < bytesMax) {
-            int fetchBytes = reading.hasBegun() ? FETCH_BYTES : FIRST_FETCH_BYTES;
-            try (ReservedMemory heap =
-                    memory.reading().takeToGoOn(HEAP_PER_FETCHED_BYTE * (long) fetchBytes)) {
-                switch (reading.read(fetchBytes)) {
-                    case Answer.Refused<List<Slice>> refused -> {
-                        return refused.rejected();
-                    }
-                    case Answer.Given<List<Slice>> given -> encode(given.value(), form, held, heap);
-                }
-            }
+        Rejected failure = null;
+        while (failure == null && !reading.isEnded() && held.size() < bytesMax) {
+            failure =
+                    fetch(
+                            reading,
+                            reading.hasBegun() ? FETCH_BYTES : FIRST_FETCH_BYTES,
+                            form,
+                            held,
+                            _ -> {});
         }
-        return null;
+        return failure;
     }
 
-    private static void encode(
-            List<Slice> slices, PageForm form, HeldBytes held, ReservedMemory heap) {
-        var out = new JsonBytes(4096);
-        for (Slice slice : slices) {
-            // A batch comes whole, however little was asked for, and may be compressed.
-            heap.adjust(Math.max(heap.bytes(), slice.chunk().heapBytes()));
-            try {
-                form.elements()
-                        .write(
-                                slice,
-                                out,
-                                () -> {
-                                    if (out.size() >= PART_BYTES) {
-                                        move(out, held);
-                                    }
-                                });
-            } catch (CorruptBatchException e) {
-                throw ProxyRecords.corrupt(e);
+    /**
+     * Encodes the records of one fetch.
+     *
+     * @param ends receives the position in {@code held} after each record
+     * @return why the fetch failed, or null
+     */
+    private @Nullable Rejected fetch(
+            Reading reading, int fetchBytes, PageForm form, HeldBytes held, LongConsumer ends)
+            throws InterruptedException {
+        try (ReservedMemory heap =
+                memory.reading().takeToGoOn(HEAP_PER_FETCHED_BYTE * (long) fetchBytes)) {
+            Answer<List<Slice>> slices = reading.read(fetchBytes);
+            if (slices instanceof Answer.Refused<List<Slice>>(Rejected why)) {
+                return why;
             }
+            var out = new JsonBytes(4096);
+            Runnable afterEach =
+                    () -> {
+                        ends.accept(held.size() + out.size());
+                        if (out.size() >= PART_BYTES) {
+                            move(out, held);
+                        }
+                    };
+            for (Slice slice : ReadEndpoint.orProblem(slices)) {
+                // A batch comes whole, however little was requested, and may be compressed.
+                heap.adjust(Math.max(heap.bytes(), slice.chunk().heapBytes()));
+                form.elements().write(slice, out, afterEach);
+            }
+            move(out, held);
+            return null;
+        } catch (CorruptBatchException e) {
+            throw ProxyRecords.corrupt(e);
         }
-        move(out, held);
     }
 
     private static void move(JsonBytes out, HeldBytes held) {
@@ -282,36 +331,9 @@ final class Pages {
         out.clear();
     }
 
-    private static void dropLastComma(HeldBytes held) {
-        held.cut(Math.max(0, held.size() - 1));
-    }
-
-    private static void begin(HttpCall call, PageForm form, ResumeToken next) {
-        call.response().setStatus(200);
-        call.response().setContentType(form.mediaType());
-        if (form.isArray()) {
-            call.nextPosition(next.toString());
-        }
-        if (!form.isStorable()) {
-            call.response().setHeader("Cache-Control", "no-store");
-        }
-    }
-
-    private static byte[] end(PageForm form, ResumeToken next) {
-        if (form.isArray()) {
-            return ascii(form.end());
-        }
-        var out = new JsonBytes(64);
-        return out.ascii("],\"next\":").string(next.toString()).ascii("}\n").toByteArray();
-    }
-
     static void orProblem(@Nullable Rejected refusal) {
         if (refusal != null) {
             throw new ProblemException(Problem.of(refusal));
         }
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 }

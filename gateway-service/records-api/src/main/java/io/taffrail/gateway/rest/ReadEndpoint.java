@@ -45,7 +45,7 @@ final class ReadEndpoint {
     private final GroupServices groups;
     private final HttpStreams streams;
     private final Pages pages;
-    private final TimeOrderedPages timeOrder;
+
     private final OneRecord oneRecord;
     private final SearchEndpoint searches;
     private final Clock clock;
@@ -62,8 +62,12 @@ final class ReadEndpoint {
         this.groups = groups;
         PartitionReader reader = subscriptions.fetches().reader();
         KnownSchemas schemas = subscriptions.fetches().schemas();
-        this.pages = new Pages(subscriptions.statelessReader(), memory);
-        this.timeOrder = new TimeOrderedPages(reader, schemas, memory);
+        this.pages =
+                new Pages(
+                        subscriptions.statelessReader(),
+                        new TimeOrder(reader, schemas, memory),
+                        memory);
+
         this.oneRecord = new OneRecord(reader, schemas, memory);
         this.searches = searches;
         this.clock = clock;
@@ -138,7 +142,7 @@ final class ReadEndpoint {
         Pages.Query query = query(call, topics);
         Encoding encoding = SubscribeQuery.encoding(call, Framing.ELEMENT);
         if (SubscribeQuery.isByTime(call)) {
-            timeOrder.send(call, query, encoding);
+            pages.sendInTimeOrder(call, query, PageForm.object(encoding));
         } else {
             pages.send(call, query, PageForm.object(encoding));
         }

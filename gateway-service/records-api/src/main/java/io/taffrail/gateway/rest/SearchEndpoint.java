@@ -5,10 +5,14 @@ import io.taffrail.gateway.filter.Condition;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.search.KeyPartitions;
+import io.taffrail.gateway.search.Search;
 import io.taffrail.gateway.search.SearchPlan;
+import io.taffrail.gateway.search.SearchProgress;
 import io.taffrail.gateway.search.Searches;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.Framing;
@@ -17,8 +21,11 @@ import io.taffrail.gateway.stream.ResumeToken;
 import io.taffrail.gateway.stream.StopPosition;
 import io.taffrail.gateway.stream.Subscriptions;
 import io.taffrail.gateway.stream.TablePart;
+import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +41,13 @@ final class SearchEndpoint {
     /** A page's bound for what it reads; a search has one of time. */
     private static final long BYTES_MAX = Long.MAX_VALUE;
 
+    private static final long PAGE_MS_MAX = 5_000;
+    private static final long SILENT_MS_MAX = 500;
+
     private final Subscriptions subscriptions;
     private final KeyPartitions keys;
     private final SearchStream.Services services;
-    private final SearchPages pages;
+
     private final HttpStreams streams;
 
     SearchEndpoint(
@@ -48,7 +58,7 @@ final class SearchEndpoint {
         this.subscriptions = subscriptions;
         this.keys = keys;
         this.services = services;
-        this.pages = new SearchPages(services.searches(), services.memory(), services.clock());
+
         this.streams = streams;
     }
 
@@ -75,9 +85,50 @@ final class SearchEndpoint {
                                     + " text/event-stream"));
         }
         Encoding encoding = SubscribeQuery.encoding(call, Framing.ELEMENT);
-        try (Searches.Place _ = enter()) {
-            pages.send(call, plan, encoding);
+        try (Searches.Place _ = enter();
+                HeldBytes held = services.memory().hold();
+                Search search = services.searches().begin(plan)) {
+            var found =
+                    new FoundRecords(plan.from(), encoding, services.searches().schemas(), held);
+            sendPage(call, search, found, new PageWriter(call, PageForm.object(encoding)));
         }
+    }
+
+    /**
+     * A slow page is sent while the search runs, so that the search ends if its client has gone.
+     */
+    private void sendPage(HttpCall call, Search search, FoundRecords found, PageWriter page)
+            throws IOException, InterruptedException {
+        HttpCall.streams(call.response());
+        PageWriter.Records records = out -> found.writeTo(out, 1);
+        Clock clock = services.clock();
+        long startMs = clock.nowMs();
+        long writtenMs = startMs;
+        while (!search.isEnded() && clock.nowMs() - startMs < PAGE_MS_MAX) {
+            Rejected failure = search.step(found);
+            if (failure != null && search.hasBegun()) {
+                // The page ends early. The next one starts here, and reports the failure.
+                break;
+            }
+            Pages.orProblem(failure);
+            if (found.isFull()
+                    || (search.hasBegun() && clock.nowMs() - writtenMs >= SILENT_MS_MAX)) {
+                search.letGo();
+                page.writePart(found.size(), records);
+                call.response().flushBuffer();
+                writtenMs = clock.nowMs();
+            }
+        }
+        search.letGo();
+        SearchProgress progress = search.progress();
+        var fields = progress.writeTo(new JsonBytes(256).ascii(",\"searched\":{"));
+        String reason = search.isLimited() ? "limit" : search.isAtEnd() ? "end" : "time";
+        fields.ascii(",\"reason\":").string(reason).ascii("}");
+        page.writeLastPart(
+                found.size(),
+                records,
+                progress.next(),
+                new String(fields.toByteArray(), StandardCharsets.US_ASCII));
     }
 
     /** Server-sent events or lines. */
