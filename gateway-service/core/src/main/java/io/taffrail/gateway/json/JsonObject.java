@@ -2,7 +2,6 @@ package io.taffrail.gateway.json;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,16 +28,6 @@ public final class JsonObject {
     public static boolean isObject(byte[] bytes, int from, int to) {
         int start = JsonScanner.skipSpace(bytes, from, to);
         return start < to && bytes[start] == '{' && JsonScanner.isJson(bytes, start, to);
-    }
-
-    /** The first member that has another name than these and is not null; null when none has. */
-    public static @Nullable String stranger(JsonObject members, Set<String> known) {
-        while (members.next()) {
-            if (!known.contains(members.name()) && !members.isNull()) {
-                return members.name();
-            }
-        }
-        return null;
     }
 
     /** Moves to the next member; false after the last. */

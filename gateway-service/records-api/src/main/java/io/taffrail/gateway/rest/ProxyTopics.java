@@ -1,9 +1,9 @@
 package io.taffrail.gateway.rest;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
@@ -17,10 +17,32 @@ import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Topics and partitions in the shapes of the REST proxies' version 2. */
-final class ProxyTopics {
+public final class ProxyTopics {
+
+    private record Topic(String name, Map<String, String> configs, List<Partition> partitions) {}
+
+    private record Partition(int partition, int leader, List<Replica> replicas) {
+
+        static Partition of(PartitionImage image) {
+            List<Replica> replicas =
+                    image.replicas().stream()
+                            .map(id ->
+                                    new Replica(id, id == image.leader(), image.isr().contains(id)))
+                            .toList();
+            return new Partition(image.partition(), image.leader(), replicas);
+        }
+    }
+
+    private record Replica(int broker, boolean leader, @JsonProperty("in_sync") boolean inSync) {}
+
+    private record Offsets(
+            @JsonProperty("beginning_offset") long start, @JsonProperty("end_offset") long end) {}
 
     private final TopicDirectory topics;
     private final PartitionReader reader;
@@ -32,56 +54,34 @@ final class ProxyTopics {
 
     void list(HttpCall call) throws IOException {
         Access access = call.caller().now();
-        var out = new JsonBytes(256);
-        out.raw((byte) '[');
-        boolean isFirst = true;
-        for (TopicImage topic : ReadEndpoint.orProblem(topics.known()).topics()) {
-            if (!access.allows(Operation.DESCRIBE, ResourceKind.TOPIC, topic.name())) {
-                continue;
-            }
-            if (!isFirst) {
-                out.raw((byte) ',');
-            }
-            isFirst = false;
-            out.string(topic.name());
-        }
-        out.raw((byte) ']');
-        call.proxyJson(out.toByteArray());
+        send(
+                call,
+                ReadEndpoint.orProblem(topics.known()).topics().stream()
+                        .map(TopicImage::name)
+                        .filter(name -> access.allows(Operation.DESCRIBE, ResourceKind.TOPIC, name))
+                        .toList());
     }
 
     void describe(HttpCall call, String name) throws IOException {
         TopicImage topic = find(call, name);
-        var out = new JsonBytes(512);
-        out.ascii("{\"name\":").string(name).ascii(",\"configs\":{");
-        EffectiveConfigs configs = topics.configs();
-        boolean isFirst = true;
-        boolean areShown =
-                call.caller().now().allows(Operation.DESCRIBE_CONFIGS, ResourceKind.TOPIC, name);
-        for (var key : areShown ? TopicConfigs.all().keys() : List.<ConfigKey>of()) {
-            if (!isFirst) {
-                out.raw((byte) ',');
+        Map<String, String> values = new LinkedHashMap<>();
+        if (call.caller().now().allows(Operation.DESCRIBE_CONFIGS, ResourceKind.TOPIC, name)) {
+            EffectiveConfigs configs = topics.configs();
+            for (ConfigKey key : TopicConfigs.all().keys()) {
+                values.put(key.name(), configs.topicValue(name, key).value());
             }
-            isFirst = false;
-            out.string(key.name()).raw((byte) ':');
-            out.string(configs.topicValue(name, key).value());
         }
-        out.ascii("},\"partitions\":");
-        appendPartitions(out, topic);
-        out.raw((byte) '}');
-        call.proxyJson(out.toByteArray());
+        send(
+                call,
+                new Topic(name, values, topic.partitions().stream().map(Partition::of).toList()));
     }
 
     void partitions(HttpCall call, String name) throws IOException {
-        TopicImage topic = find(call, name);
-        var out = new JsonBytes(512);
-        appendPartitions(out, topic);
-        call.proxyJson(out.toByteArray());
+        send(call, find(call, name).partitions().stream().map(Partition::of).toList());
     }
 
     void partition(HttpCall call, String name, int number) throws IOException {
-        var out = new JsonBytes(256);
-        append(out, require(call, name, number));
-        call.proxyJson(out.toByteArray());
+        send(call, Partition.of(require(call, name, number)));
     }
 
     void offsets(HttpCall call, String name, int number) throws IOException {
@@ -90,11 +90,11 @@ final class ProxyTopics {
         Isolation isolation = SubscribeQuery.isolation(call);
         var earliest = reader.offset(key, PartitionReader.EARLIEST, isolation);
         var latest = reader.offset(key, PartitionReader.LATEST, isolation);
-        var out = new JsonBytes(96);
-        out.ascii("{\"beginning_offset\":").number(ReadEndpoint.orProblem(earliest.join()));
-        out.ascii(",\"end_offset\":").number(ReadEndpoint.orProblem(latest.join()));
-        out.raw((byte) '}');
-        call.proxyJson(out.toByteArray());
+        send(
+                call,
+                new Offsets(
+                        ReadEndpoint.orProblem(earliest.join()),
+                        ReadEndpoint.orProblem(latest.join())));
     }
 
     private TopicImage find(HttpCall call, String name) {
@@ -110,7 +110,7 @@ final class ProxyTopics {
         return partition;
     }
 
-    static Problem unknownPartition(TopicImage topic, int number) {
+    public static Problem unknownPartition(TopicImage topic, int number) {
         return new Problem(
                 404,
                 Problem.UNKNOWN_PARTITION,
@@ -125,31 +125,7 @@ final class ProxyTopics {
                 false);
     }
 
-    private static void appendPartitions(JsonBytes out, TopicImage topic) {
-        out.raw((byte) '[');
-        for (PartitionImage partition : topic.partitions()) {
-            if (partition.partition() > 0) {
-                out.raw((byte) ',');
-            }
-            append(out, partition);
-        }
-        out.raw((byte) ']');
-    }
-
-    private static void append(JsonBytes out, PartitionImage partition) {
-        out.ascii("{\"partition\":").number(partition.partition());
-        out.ascii(",\"leader\":").number(partition.leader()).ascii(",\"replicas\":[");
-        boolean isFirst = true;
-        for (int replica : partition.replicas()) {
-            if (!isFirst) {
-                out.raw((byte) ',');
-            }
-            isFirst = false;
-            out.ascii("{\"broker\":").number(replica);
-            out.ascii(",\"leader\":").ascii(replica == partition.leader() ? "true" : "false");
-            out.ascii(",\"in_sync\":");
-            out.ascii(partition.isr().contains(replica) ? "true" : "false").raw((byte) '}');
-        }
-        out.ascii("]}");
+    private static void send(HttpCall call, Object body) throws IOException {
+        call.proxyJson(JsonMapper.shared().writeValueAsBytes(body));
     }
 }

@@ -1,16 +1,11 @@
 package io.taffrail.gateway.rest.v3;
 
-import com.fasterxml.jackson.annotation.Nulls;
 import io.taffrail.gateway.body.Body;
 import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.body.JsonBody;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.json.JsonFault;
 import java.io.IOException;
-import java.util.Collection;
-import java.util.List;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpInputMessage;
@@ -19,42 +14,9 @@ import org.springframework.http.MediaType;
 import org.springframework.http.converter.AbstractHttpMessageConverter;
 import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.StreamReadFeature;
-import tools.jackson.databind.DatabindException;
-import tools.jackson.databind.DeserializationContext;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.ValueDeserializer;
-import tools.jackson.databind.cfg.CoercionAction;
-import tools.jackson.databind.cfg.CoercionInputShape;
-import tools.jackson.databind.deser.DeserializationProblemHandler;
-import tools.jackson.databind.exc.InvalidFormatException;
-import tools.jackson.databind.exc.InvalidNullException;
-import tools.jackson.databind.exc.MismatchedInputException;
-import tools.jackson.databind.exc.UnrecognizedPropertyException;
-import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Reads what {@link Requests} has, and each {@link StrictRequest}. An unknown member is refused by
- * its name, as in Confluent's proxy, because the request would not do what its client expects.
- */
+/** Reads the bodies in {@link Requests}, and each {@link StrictRequest}, as a {@link JsonBody}. */
 public final class RequestReader extends AbstractHttpMessageConverter<Object> {
-
-    private static final JsonMapper JSON =
-            JsonMapper.builder()
-                    .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                    .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-                    .changeDefaultNullHandling(nulls -> nulls.withContentNulls(Nulls.FAIL))
-                    // An empty string would become null, which means "apply", "default" or
-                    // "remove".
-                    .withCoercionConfigDefaults(coercions ->
-                            coercions.setCoercion(
-                                    CoercionInputShape.EmptyString, CoercionAction.Fail))
-                    .addHandler(new NullsAreNothing())
-                    .build();
 
     private final BodyReader bodies;
 
@@ -65,19 +27,6 @@ public final class RequestReader extends AbstractHttpMessageConverter<Object> {
                 new MediaType("application", "*+json"),
                 MediaType.APPLICATION_OCTET_STREAM);
         this.bodies = bodies;
-    }
-
-    /** Clients write null for what they leave out, also where it has another name here. */
-    private static final class NullsAreNothing extends DeserializationProblemHandler {
-        @Override
-        public boolean handleUnknownProperty(
-                DeserializationContext context,
-                JsonParser parser,
-                ValueDeserializer<?> deserializer,
-                Object target,
-                String name) {
-            return parser.currentToken() == JsonToken.VALUE_NULL;
-        }
     }
 
     @Override
@@ -98,34 +47,7 @@ public final class RequestReader extends AbstractHttpMessageConverter<Object> {
 
     @Override
     protected Object readInternal(Class<?> type, HttpInputMessage message) throws IOException {
-        byte[] text = text(message);
-        JsonFault fault = JsonFault.of(text, 0, text.length);
-        if (fault != null) {
-            throw new ProblemException(
-                    Problem.badRequest("The request body is not JSON at " + fault));
-        }
-        try {
-            Object request = JSON.readValue(text, type);
-            if (request == null) {
-                throw new ProblemException(
-                        Problem.badRequest("The request body is null. Send a JSON object."));
-            }
-            return request;
-        } catch (UnrecognizedPropertyException e) {
-            throw new ProblemException(Problem.unprocessable(unknown(e)));
-        } catch (DatabindException e) {
-            throw new ProblemException(Problem.badRequest(mismatch(e)));
-        } catch (JacksonException e) {
-            if (String.valueOf(e.getOriginalMessage()).startsWith("Duplicate")) {
-                throw new ProblemException(
-                        Problem.badRequest(e.getOriginalMessage() + ". Specify each field once."));
-            }
-            throw new ProblemException(
-                    Problem.badRequest(
-                            "The value of "
-                                    + path(e)
-                                    + " exceeds the size limit of the JSON parser."));
-        }
+        return JsonBody.read(text(message), type, Problem::badRequest);
     }
 
     private byte[] text(HttpInputMessage message) throws IOException {
@@ -148,57 +70,5 @@ public final class RequestReader extends AbstractHttpMessageConverter<Object> {
             throw new ProblemException(
                     Problem.overloaded("The gateway is shutting down. Retry the request."));
         }
-    }
-
-    private static String unknown(UnrecognizedPropertyException e) {
-        String known =
-                e.getKnownPropertyIds().stream()
-                        .map(String::valueOf)
-                        .collect(Collectors.toCollection(TreeSet::new))
-                        .stream()
-                        .collect(Collectors.joining(", "));
-        return "Unrecognized field: " + path(e) + ". The valid fields are " + known + ".";
-    }
-
-    private static String mismatch(DatabindException e) {
-        String path = path(e);
-        String what = path.isEmpty() ? "the request body" : path;
-        if (e instanceof InvalidNullException) {
-            return what + " must not be null.";
-        }
-        String found = e instanceof InvalidFormatException format ? " " + format.getValue() : "";
-        Class<?> wanted =
-                e instanceof MismatchedInputException other ? other.getTargetType() : null;
-        return "Invalid value" + found + " for " + what + ". Expected " + inWords(wanted) + ".";
-    }
-
-    private static String inWords(@Nullable Class<?> type) {
-        if (type == null) {
-            return "a value of another type";
-        }
-        if (type == Integer.class || type == int.class || type == Long.class) {
-            return "an integer";
-        }
-        if (type == Boolean.class || type == boolean.class) {
-            return "true or false";
-        }
-        if (type == String.class) {
-            return "a string";
-        }
-        return Collection.class.isAssignableFrom(type) ? "an array" : "an object";
-    }
-
-    /** Where it stands, such as {@code data[1].name}. */
-    private static String path(JacksonException e) {
-        var path = new StringBuilder();
-        List<JacksonException.Reference> steps = e.getPath();
-        for (JacksonException.Reference step : steps) {
-            if (step.getPropertyName() == null) {
-                path.append('[').append(step.getIndex()).append(']');
-            } else {
-                path.append(path.isEmpty() ? "" : ".").append(step.getPropertyName());
-            }
-        }
-        return path.toString();
     }
 }

@@ -1,5 +1,7 @@
 package io.taffrail.gateway.rest.v2;
 
+import static io.taffrail.gateway.rest.v2.ConsumerBody.byPartition;
+
 import io.taffrail.gateway.consume.PullBatch;
 import io.taffrail.gateway.consume.PullConsumer;
 import io.taffrail.gateway.consume.PullOptions.Offsets;
@@ -7,11 +9,16 @@ import io.taffrail.gateway.consume.TopicPattern;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.GroupCalls.Position;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.rest.ProxyTopics;
+import io.taffrail.gateway.rest.v2.ConsumerBody.Commit;
+import io.taffrail.gateway.rest.v2.ConsumerBody.Entry;
+import io.taffrail.gateway.rest.v2.ConsumerBody.Partitions;
+import io.taffrail.gateway.rest.v2.ConsumerBody.Seek;
+import io.taffrail.gateway.rest.v2.ConsumerBody.Subscription;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.Subscriptions;
 import io.taffrail.gateway.tomcat.RequestConnection;
@@ -28,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The requests to one consumer instance: all paths below its own. */
 final class ConsumerEndpoint {
@@ -40,7 +48,9 @@ final class ConsumerEndpoint {
     private static final long BYTES_DEFAULT = 8L << 20;
     private static final long BYTES_MAX = 64L << 20;
 
-    private static final Set<String> PARTITIONS = Set.of("partitions");
+    private record Committed(String topic, int partition, long consumed, long committed) {}
+
+    private record Stored(String topic, int partition, long offset, String metadata) {}
 
     private final Subscriptions subscriptions;
 
@@ -49,16 +59,16 @@ final class ConsumerEndpoint {
     }
 
     void subscribe(HttpCall call, PullConsumer consumer, byte[] bytes) throws IOException {
-        ConsumerBody body = ConsumerBody.of(call, bytes, Set.of("topics", "topic_pattern"));
+        var body = ConsumerBody.read(call, bytes, Subscription.class);
         List<String> topics = body.topics();
-        String pattern = body.settings().get("topic_pattern");
+        String pattern = body.pattern();
         if (topics != null && pattern != null) {
             throw new ProblemException(
                     PullProblems.state(
                             "\"topics\" and \"topic_pattern\" are mutually exclusive: specify only one"));
         }
         if (topics != null) {
-            consumer.subscribe(topics);
+            consumer.subscribe(topics.stream().distinct().toList());
         } else if (pattern != null) {
             consumer.subscribe(new TopicPattern(pattern));
         } else {
@@ -69,37 +79,19 @@ final class ConsumerEndpoint {
     }
 
     void subscription(HttpCall call, PullConsumer consumer) throws IOException {
-        var out = new JsonBytes(128);
-        out.ascii("{\"topics\":[");
-        String separator = "";
-        for (String topic : consumer.subscription()) {
-            out.ascii(separator).string(topic);
-            separator = ",";
-        }
-        send(call, out.ascii("]}"));
+        send(call, Map.of("topics", consumer.subscription()));
     }
 
     void assign(HttpCall call, PullConsumer consumer, byte[] bytes) throws IOException {
-        ConsumerBody body = ConsumerBody.of(call, bytes, PARTITIONS);
-        Set<TopicPartition> partitions = body.partitions();
-        if (partitions == null) {
-            throw ConsumerBody.unprocessable("the body has no \"partitions\"");
-        }
+        Set<TopicPartition> partitions =
+                ConsumerBody.read(call, bytes, Partitions.class).required();
         requireKnown(call, partitions);
         consumer.assign(partitions);
         call.empty(204);
     }
 
     void assignments(HttpCall call, PullConsumer consumer) throws IOException {
-        var out = new JsonBytes(128);
-        out.ascii("{\"partitions\":[");
-        String separator = "";
-        for (TopicPartition partition : consumer.assignment()) {
-            out.ascii(separator);
-            name(out, partition).raw((byte) '}');
-            separator = ",";
-        }
-        send(call, out.ascii("]}"));
+        send(call, Map.of("partitions", consumer.assignment()));
     }
 
     void records(HttpCall call, PullConsumer consumer) throws IOException, InterruptedException {
@@ -145,68 +137,55 @@ final class ConsumerEndpoint {
      */
     void commit(HttpCall call, PullConsumer consumer, byte[] bytes)
             throws IOException, InterruptedException {
-        ConsumerBody body = ConsumerBody.of(call, bytes, Set.of("offsets"));
+        List<Entry> entries = ConsumerBody.read(call, bytes, Commit.class).offsets();
         boolean isNext = consumer.options().offsets() == Offsets.OF_NEXT;
-        Map<TopicPartition, Long> given = body.offsets();
+        Map<TopicPartition, Long> given = byPartition(entries, Entry::validOffset);
         Map<TopicPartition, Long> next = new LinkedHashMap<>();
-        if (given == null) {
+        if (entries == null) {
             next.putAll(consumer.delivered());
         } else {
             requireKnown(call, given.keySet());
             given.forEach((partition, offset) -> next.put(partition, isNext ? offset : offset + 1));
         }
-        consumer.commit(next, body.notes());
+        consumer.commit(next, byPartition(entries, Entry::metadata));
         if (isNext) {
             call.empty(204);
             return;
         }
-        var out = new JsonBytes(128);
-        out.raw((byte) '[');
-        String separator = "";
-        for (var entry : next.entrySet()) {
-            out.ascii(separator);
-            name(out, entry.getKey()).ascii(",\"consumed\":").number(entry.getValue() - 1);
-            out.ascii(",\"committed\":").number(entry.getValue()).raw((byte) '}');
-            separator = ",";
-        }
-        send(call, out.raw((byte) ']'));
+        List<Committed> results = new ArrayList<>();
+        next.forEach((key, offset) ->
+                results.add(new Committed(key.topic(), key.partition(), offset - 1, offset)));
+        send(call, results);
     }
 
     /** Some clients cannot send a body with GET, so the query will do as well. */
     void committed(HttpCall call, PullConsumer consumer, byte[] bytes) throws IOException {
-        ConsumerBody body = ConsumerBody.of(call, bytes, PARTITIONS);
-        Collection<TopicPartition> partitions = body.partitions();
+        var body = ConsumerBody.read(call, bytes, Partitions.class);
         List<String> query = call.queryAll("partition");
-        if (!query.isEmpty()) {
-            partitions = ConsumerBody.partitions(query);
-        } else if (partitions == null) {
-            partitions = consumer.assignment();
-        }
+        Collection<TopicPartition> partitions =
+                !query.isEmpty()
+                        ? ConsumerBody.partitions(query)
+                        : body.partitions() == null ? consumer.assignment() : body.required();
         requireKnown(call, partitions);
         Map<TopicPartition, Position> committed = consumer.committed(List.copyOf(partitions));
-        var out = new JsonBytes(128);
-        out.ascii("{\"offsets\":[");
-        String separator = "";
-        for (TopicPartition partition : partitions) {
-            Position position = committed.get(partition);
+        List<Stored> offsets = new ArrayList<>();
+        for (TopicPartition key : partitions) {
+            Position position = committed.get(key);
             if (position != null) {
-                out.ascii(separator);
-                name(out, partition).ascii(",\"offset\":").number(position.offset());
-                out.ascii(",\"metadata\":").string(position.note()).raw((byte) '}');
-                separator = ",";
+                offsets.add(
+                        new Stored(
+                                key.topic(), key.partition(), position.offset(), position.note()));
             }
         }
-        send(call, out.ascii("]}"));
+        send(call, Map.of("offsets", offsets));
     }
 
     void seek(HttpCall call, PullConsumer consumer, byte[] bytes)
             throws IOException, InterruptedException {
-        ConsumerBody body = ConsumerBody.of(call, bytes, Set.of("offsets", "timestamps"));
-        Map<TopicPartition, Long> offsets = body.offsets();
-        Map<TopicPartition, Long> positions =
-                new LinkedHashMap<>(offsets == null ? Map.of() : offsets);
-        Map<TopicPartition, Long> times = body.timestamps();
-        if (offsets == null && times.isEmpty()) {
+        var body = ConsumerBody.read(call, bytes, Seek.class);
+        Map<TopicPartition, Long> positions = byPartition(body.offsets(), Entry::validOffset);
+        Map<TopicPartition, Long> times = byPartition(body.timestamps(), Entry::timestampMs);
+        if (body.offsets() == null && times.isEmpty()) {
             throw ConsumerBody.unprocessable("the body has neither \"offsets\" nor \"timestamps\"");
         }
         requireKnown(call, positions.keySet());
@@ -220,15 +199,16 @@ final class ConsumerEndpoint {
 
     ConsumersServlet.BodyHandler<PullConsumer> seekTo(StartPosition to) {
         return (call, consumer, bytes) ->
-                seek(call, consumer, ConsumerBody.of(call, bytes, PARTITIONS), to);
+                seek(
+                        call,
+                        consumer,
+                        ConsumerBody.read(call, bytes, Partitions.class).required(),
+                        to);
     }
 
-    private void seek(HttpCall call, PullConsumer consumer, ConsumerBody body, StartPosition to)
+    private void seek(
+            HttpCall call, PullConsumer consumer, Set<TopicPartition> partitions, StartPosition to)
             throws InterruptedException {
-        Set<TopicPartition> partitions = body.partitions();
-        if (partitions == null) {
-            throw ConsumerBody.unprocessable("the body has no \"partitions\"");
-        }
         requireKnown(call, partitions);
         Map<TopicPartition, Long> positions =
                 given(
@@ -258,18 +238,7 @@ final class ConsumerEndpoint {
             }
             if (topic.partition(partition.partition()) == null) {
                 throw new ProblemException(
-                        new Problem(
-                                404,
-                                40402,
-                                "unknown-partition",
-                                "Partition not found",
-                                "topic "
-                                        + topic.name()
-                                        + " has no partition "
-                                        + partition.partition()
-                                        + ": use a partition from 0 to "
-                                        + (topic.partitions().size() - 1),
-                                false));
+                        ProxyTopics.unknownPartition(topic, partition.partition()));
             }
         }
     }
@@ -282,12 +251,8 @@ final class ConsumerEndpoint {
         };
     }
 
-    private static JsonBytes name(JsonBytes out, TopicPartition partition) {
-        out.ascii("{\"topic\":").string(partition.topic());
-        return out.ascii(",\"partition\":").number(partition.partition());
-    }
-
-    private static void send(HttpCall call, JsonBytes out) throws IOException {
-        call.send(200, MEDIA_TYPE, out.array(), out.size());
+    static void send(HttpCall call, Object body) throws IOException {
+        byte[] json = JsonMapper.shared().writeValueAsBytes(body);
+        call.send(200, MEDIA_TYPE, json, json.length);
     }
 }

@@ -1,5 +1,9 @@
 package io.taffrail.gateway.rest.v2;
 
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.taffrail.gateway.consume.PullOptions;
 import io.taffrail.gateway.consume.PullOptions.Offsets;
 import io.taffrail.gateway.consume.PullOptions.Reset;
@@ -9,63 +13,60 @@ import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.rest.ProxyFormats;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a new consumer, with the names of Confluent's proxy or of Strimzi's bridge. The
  * defaults are Kafka's: records from the log's end, committed by the consumer itself. Records of
- * transactions are an exception: only committed ones are read, as at every door of the gateway.
+ * transactions are an exception: only committed ones are read, as in every API of the gateway. The
+ * client id has no effect, so every value is valid.
  */
-final class ConsumerSettings {
+@JsonIgnoreProperties("client.id")
+record ConsumerSettings(
+        @Nullable String id,
+        @Nullable String name,
+        @Nullable String format,
+        @JsonProperty("auto.offset.reset") @Nullable String reset,
+        @JsonProperty("auto.commit.enable") @Nullable String autoCommit,
+        @JsonProperty("enable.auto.commit") @Nullable String strimziAutoCommit,
+        @JsonProperty("isolation.level") @Nullable String isolation,
+        @JsonProperty("fetch.min.bytes") @Nullable String fetchBytesMin,
+        @JsonProperty("consumer.request.timeout.ms") @Nullable String timeoutMs) {
 
     private static final int TIMEOUT_MS_DEFAULT = 1_000;
     private static final int BYTES_MIN_MAX = 10_000_000;
 
-    /** The client id has no effect, so every value is valid. */
-    static final Set<String> KNOWN =
-            Set.of(
-                    "id",
-                    "name",
-                    "format",
-                    "auto.offset.reset",
-                    "auto.commit.enable",
-                    "enable.auto.commit",
-                    "isolation.level",
-                    "fetch.min.bytes",
-                    "consumer.request.timeout.ms",
-                    "client.id");
+    /** Null if the gateway is to choose one. */
+    @Nullable String instanceName() {
+        String given = name == null ? id : name;
+        return given == null || given.isEmpty() ? null : given;
+    }
 
-    private ConsumerSettings() {}
-
-    static PullOptions options(Map<String, String> settings) {
+    PullOptions options() {
         return new PullOptions(
-                format(settings.getOrDefault("format", "binary")),
-                reset(settings.getOrDefault("auto.offset.reset", "latest")),
-                commitsItself(settings),
+                format(requireNonNullElse(format, "binary")),
+                reset(requireNonNullElse(reset, "latest")),
+                commitsItself(),
                 // A poll waits for at least one record until its time is up.
-                Math.max(1, bounded(settings, "fetch.min.bytes", 1, 0, BYTES_MIN_MAX)),
+                Math.max(1, bounded("fetch.min.bytes", fetchBytesMin, 1, 0, BYTES_MIN_MAX)),
                 Math.min(
                         ConsumerEndpoint.TIMEOUT_MS_MAX,
                         bounded(
-                                settings,
                                 "consumer.request.timeout.ms",
+                                timeoutMs,
                                 TIMEOUT_MS_DEFAULT,
                                 1,
                                 Integer.MAX_VALUE)),
-                offsets(settings),
-                isolation(settings.getOrDefault("isolation.level", "read_committed")));
+                offsets(),
+                isolation(requireNonNullElse(isolation, "read_committed")));
     }
 
     /**
      * Strimzi's bridge has its own names for two settings, which Confluent's proxy refuses. A
      * client that commits itself must use one of them, since the default is automatic commits.
      */
-    private static Offsets offsets(Map<String, String> settings) {
-        boolean isStrimzis =
-                !settings.containsKey("auto.commit.enable")
-                        && (settings.containsKey("enable.auto.commit")
-                                || settings.containsKey("isolation.level"));
+    private Offsets offsets() {
+        boolean isStrimzis = autoCommit == null && (strimziAutoCommit != null || isolation != null);
         return isStrimzis ? Offsets.OF_NEXT : Offsets.OF_LAST_PROCESSED;
     }
 
@@ -91,16 +92,14 @@ final class ConsumerSettings {
         };
     }
 
-    private static boolean commitsItself(Map<String, String> settings) {
-        String name =
-                settings.containsKey("auto.commit.enable")
-                        ? "auto.commit.enable"
-                        : "enable.auto.commit";
-        String value = settings.getOrDefault(name, "true");
+    private boolean commitsItself() {
+        String setting = autoCommit == null ? "enable.auto.commit" : "auto.commit.enable";
+        String value =
+                autoCommit == null ? requireNonNullElse(strimziAutoCommit, "true") : autoCommit;
         return switch (value.toLowerCase(Locale.ROOT)) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw invalid(name + " " + value + " is neither true nor false");
+            default -> throw invalid(setting + " " + value + " is neither true nor false");
         };
     }
 
@@ -118,8 +117,7 @@ final class ConsumerSettings {
 
     /** A number within bounds, or -1 for the default. */
     private static int bounded(
-            Map<String, String> settings, String name, int otherwise, int min, int max) {
-        String text = settings.get(name);
+            String name, @Nullable String text, int otherwise, int min, int max) {
         if (text == null || text.equals("-1")) {
             return otherwise;
         }

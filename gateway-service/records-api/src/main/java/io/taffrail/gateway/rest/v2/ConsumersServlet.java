@@ -1,5 +1,6 @@
 package io.taffrail.gateway.rest.v2;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.taffrail.gateway.body.Body;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.consume.PullConsumer;
@@ -9,15 +10,13 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.route.RouteMatch;
-import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.rest.RouteServlet;
 import io.taffrail.gateway.origin.ClientAddress;
 import io.taffrail.gateway.rest.PathSegment;
 import io.taffrail.gateway.rest.PeerClient;
-import io.taffrail.gateway.rest.RouteServlet;
 import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.Subscriptions;
 import java.io.IOException;
-import java.util.Map;
 
 /**
  * Creates the REST consumers under {@code /consumers}, and finds them here or on another gateway.
@@ -121,22 +120,21 @@ public final class ConsumersServlet extends RouteServlet {
     }
 
     private void create(HttpCall call, String group) throws IOException, InterruptedException {
-        Map<String, String> settings;
+        ConsumerSettings settings;
         try (Body body = bodies.read(call.request())) {
-            settings = ConsumerBody.of(call, body.bytes(), ConsumerSettings.KNOWN).settings();
+            settings = ConsumerBody.read(call, body.bytes(), ConsumerSettings.class);
         }
-        String given = settings.getOrDefault("name", settings.get("id"));
-        String name = given == null || given.isEmpty() ? null : given;
-        var options = ConsumerSettings.options(settings);
+        String name = settings.instanceName();
+        var options = settings.options();
         if (name != null && !consumers.has(group, name) && peers.have(call, group, name)) {
             throw PullConsumers.exists(group, name);
         }
         PullConsumer made = consumers.create(call.caller(), group, name, options);
-        var out = new JsonBytes(256);
-        out.ascii("{\"instance_id\":").string(made.name());
-        out.ascii(",\"base_uri\":").string(address(call, made)).raw((byte) '}');
-        call.send(200, ConsumerEndpoint.MEDIA_TYPE, out.array(), out.size());
+        ConsumerEndpoint.send(call, new Created(made.name(), address(call, made)));
     }
+
+    private record Created(
+            @JsonProperty("instance_id") String name, @JsonProperty("base_uri") String address) {}
 
     /** The instance's address as the client can reach it: behind a proxy, through the proxy. */
     private static String address(HttpCall call, PullConsumer consumer) {
