@@ -84,6 +84,22 @@ public record Problem(
         return new Problem(503, 503, "overloaded", "Overloaded", detail, true);
     }
 
+    /** For an unexpected exception, which the caller logs. */
+    public static Problem internalError() {
+        return new Problem(
+                500,
+                500,
+                "internal",
+                "Internal error",
+                "internal error in the gateway; see its log",
+                true);
+    }
+
+    public static Problem methodNotAllowed(String method, String allowed) {
+        String detail = method + " is not allowed on this resource: use " + allowed;
+        return new Problem(405, 405, "method-not-allowed", "Method not allowed", detail, false);
+    }
+
     private static Problem overQuota(String detail, long waitMs) {
         return new Problem(
                 429,

@@ -2,6 +2,7 @@ package io.taffrail.gateway.rest;
 
 import io.taffrail.gateway.access.ReadRight;
 import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.IncompleteAnswer;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonBytes;

@@ -8,6 +8,7 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.route.RouteMatch;
+import io.taffrail.gateway.http.route.RouteServlet;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.json.JsonFields;

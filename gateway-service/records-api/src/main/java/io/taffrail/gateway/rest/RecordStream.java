@@ -3,6 +3,7 @@ package io.taffrail.gateway.rest;
 import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.consume.GroupSubscription;
 import io.taffrail.gateway.consume.ReaderStart;
+import io.taffrail.gateway.http.IncompleteAnswer;
 import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.stream.SubscribeOptions;
 import io.taffrail.gateway.stream.Subscription;

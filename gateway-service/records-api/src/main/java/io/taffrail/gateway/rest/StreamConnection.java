@@ -2,6 +2,7 @@ package io.taffrail.gateway.rest;
 
 import io.taffrail.gateway.body.Body;
 import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.IncompleteAnswer;
 import io.taffrail.gateway.tomcat.ChunkedOutput;
 import io.taffrail.gateway.tomcat.ReleasableBuffers;
 import jakarta.servlet.ServletException;

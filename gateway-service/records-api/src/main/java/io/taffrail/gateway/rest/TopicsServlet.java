@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.consume.GroupServices;
+import io.taffrail.gateway.http.route.RouteServlet;
 import io.taffrail.gateway.link.ClusterHistory;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.produce.BatchingProducer;

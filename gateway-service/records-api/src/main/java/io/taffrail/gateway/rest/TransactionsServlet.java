@@ -5,6 +5,7 @@ import io.taffrail.gateway.body.Body;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.http.route.RouteServlet;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.json.JsonObject;

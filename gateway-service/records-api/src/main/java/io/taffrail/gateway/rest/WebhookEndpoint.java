@@ -8,6 +8,7 @@ import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.route.RouteMatch;
+import io.taffrail.gateway.http.route.RouteServlet;
 import io.taffrail.gateway.json.JsonFields;
 import io.taffrail.gateway.json.JsonObject;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.access.ReadRight;
 import io.taffrail.gateway.consume.OpenStreams;
+import io.taffrail.gateway.http.IncompleteAnswer;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.Isolation;

@@ -1,6 +1,5 @@
 package io.taffrail.gateway.app.openapi;
 
-import org.assertj.core.api.SoftAssertions;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -67,7 +67,9 @@ class OpenApiTest {
     @Test
     void theTableKnowsEveryQueryParameterOfTheControllersAndTheDocument() {
         var softly = new SoftAssertions();
-document.operations().forEach((route, operation) -> softly.assertThat(
+        document.operations()
+                .forEach((route, operation) ->
+                        softly.assertThat(
                                         operation
                                                 .path("parameters")
                                                 .valueStream()
@@ -78,7 +80,7 @@ document.operations().forEach((route, operation) -> softly.assertThat(
                                                 .map(each -> each.get("name").asString()))
                                 .as(route.toString())
                                 .containsExactlyInAnyOrderElementsOf(route.parameters()));
-softly.assertAll();
+        softly.assertAll();
     }
 
     @Test

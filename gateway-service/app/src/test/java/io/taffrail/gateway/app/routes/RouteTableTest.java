@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.gateway.http.route.Route;
+import io.taffrail.gateway.http.route.RouteServlet;
 import io.taffrail.gateway.http.route.RouteTable;
-import io.taffrail.gateway.rest.RouteServlet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +73,7 @@ class RouteTableTest {
 
     @Test
     void theServletsHaveExactlyTheHandlersOfTheTable() {
-        var supplied = new TreeSet<>(List.of("registry"));
+        var supplied = new TreeSet<String>();
         for (ServletRegistrationBean<?> each : gateway.beans(ServletRegistrationBean.class)) {
             if (each.getServlet() instanceof RouteServlet servlet) {
                 supplied.addAll(servlet.handlerNames());

@@ -50,12 +50,12 @@ public record Route(
         return traits.contains(trait);
     }
 
-    public boolean matches(List<String> path) {
+    boolean matches(List<String> path) {
         return path.size() == segments.size() && matchesStart(path, path.size());
     }
 
     /** Compares the first segments of a path that has at least {@code count} of them. */
-    public boolean matchesStart(List<String> path, int count) {
+    boolean matchesStart(List<String> path, int count) {
         for (int i = count - 1; i >= 0; i--) {
             if (!isVariable(segments.get(i)) && !segments.get(i).equals(path.get(i))) {
                 return false;

@@ -66,14 +66,14 @@ public final class RouteTable {
     }
 
     /** The rows whose paths begin with the same segment. */
-    public static List<Route> near(List<String> segments) {
+    static List<Route> near(List<String> segments) {
         return segments.isEmpty()
                 ? List.of()
                 : BY_ROOT.getOrDefault(segments.getFirst(), List.of());
     }
 
     /** The row for these decoded segments, or null. HEAD has the row of GET. */
-    public static @Nullable RouteMatch find(String method, List<String> segments) {
+    static @Nullable RouteMatch find(String method, List<String> segments) {
         String wanted = method.equals("HEAD") ? "GET" : method;
         for (Route route : near(segments)) {
             if (route.matches(segments) && route.method().equals(wanted)) {
@@ -83,7 +83,7 @@ public final class RouteTable {
         return null;
     }
 
-    /** The row of a request, whether a servlet, the schema registry or Spring will handle it. */
+    /** The row of a request, whether a servlet or Spring will handle it. */
     static @Nullable RouteMatch find(HttpServletRequest request) {
         String method = request.getMethod();
         String uri = request.getRequestURI();
@@ -94,10 +94,13 @@ public final class RouteTable {
                 return match;
             }
         }
-        List<String> segments = HttpCall.segments(uri);
-        // The schema registry also serves its routes below a context.
+        return find(method, withoutContext(HttpCall.segments(uri)));
+    }
+
+    /** The schema registry also serves its routes below {@code /contexts/{context}}. */
+    static List<String> withoutContext(List<String> segments) {
         boolean isInContext = segments.size() > 2 && segments.getFirst().equals("contexts");
-        return find(method, isInContext ? segments.subList(2, segments.size()) : segments);
+        return isInContext ? segments.subList(2, segments.size()) : segments;
     }
 
     /**

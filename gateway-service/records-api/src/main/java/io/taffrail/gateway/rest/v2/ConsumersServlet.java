@@ -10,7 +10,7 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.route.RouteMatch;
-import io.taffrail.gateway.rest.RouteServlet;
+import io.taffrail.gateway.http.route.RouteServlet;
 import io.taffrail.gateway.origin.ClientAddress;
 import io.taffrail.gateway.rest.PathSegment;
 import io.taffrail.gateway.rest.PeerClient;

@@ -35,16 +35,7 @@ final class CompatibilityEndpoint {
         this.requests = requests;
     }
 
-    JsonNode answer(Scoped request) throws IOException, InterruptedException {
-        boolean isKnown =
-                request.segment(1).equals("subjects")
-                        && request.segment(3).equals("versions")
-                        && request.size() <= 5;
-        if (!isKnown) {
-            throw request.unknown();
-        }
-        request.allow("POST");
-
+    JsonNode check(Scoped request) throws IOException, InterruptedException {
         boolean isForAll = request.size() == 4;
         Integer version = isForAll ? null : request.version(4);
         RegistryImage image = registry.current();

@@ -6,7 +6,6 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.plan.Plan;
 import io.taffrail.schema.rules.Deletions;
 import io.taffrail.schema.rules.SchemaLookup;
-import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -21,10 +20,8 @@ final class ContextsEndpoint {
         this.registry = registry;
     }
 
-    JsonNode list(HttpCall call) {
-        var request = new Scoped(registry, call, "", List.of());
-        request.allow("GET");
-        String prefix = call.query("contextPrefix", "");
+    JsonNode list(Scoped request) {
+        String prefix = request.call().query("contextPrefix", "");
         ArrayNode answer = JsonNodeFactory.instance.arrayNode();
         request.page(
                         SchemaLookup.contexts(registry.current()).stream()
@@ -33,9 +30,9 @@ final class ContextsEndpoint {
         return answer;
     }
 
-    JsonNode delete(HttpCall call, String context) {
-        var request = new Scoped(registry, call, context, List.of());
-        request.allow("DELETE");
+    JsonNode delete(Scoped request) {
+        HttpCall call = request.call();
+        String context = request.context();
         RegistryRights.require(request, Operation.ALTER, null);
         return StringNode.valueOf(
                 PlannedChange.apply(

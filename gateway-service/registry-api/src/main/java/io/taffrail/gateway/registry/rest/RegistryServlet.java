@@ -1,25 +1,25 @@
 package io.taffrail.gateway.registry.rest;
 
 import io.taffrail.gateway.body.BodyReader;
-import io.taffrail.gateway.http.DryRunResult;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
-import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.http.route.RouteMatch;
+import io.taffrail.gateway.http.route.RouteServlet;
 import io.taffrail.gateway.registry.Registry;
+import io.taffrail.schema.Subject;
 import io.taffrail.schema.rules.Parsing;
 import io.taffrail.schema.rules.Refusal;
-import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
-/** Everything under the registry's paths: calls what answers, and turns refusals into answers. */
-public final class RegistryServlet extends HttpServlet {
+/** Connects the schema registry's routes to its endpoints, and writes its format of errors. */
+public final class RegistryServlet extends RouteServlet {
     private static final long serialVersionUID = 1L;
 
     /** The paths of the API; each has others below it. */
@@ -33,60 +33,111 @@ public final class RegistryServlet extends HttpServlet {
                     "/contexts",
                     "/v1/metadata");
 
-    private static final Logger LOG = LoggerFactory.getLogger(RegistryServlet.class);
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final String JSON = "application/json";
     private static final String REGISTRY_JSON = "application/vnd.schemaregistry.v1+json";
 
-    private final transient Routes routes;
+    private final transient Registry registry;
+
+    @FunctionalInterface
+    private interface Endpoint {
+        JsonNode handle(Scoped request) throws IOException, InterruptedException;
+    }
 
     /**
      * @param version of this build
      */
     public RegistryServlet(Registry registry, Parsing parsing, BodyReader bodies, String version) {
+        this.registry = registry;
         var requests = new RequestReader(bodies);
-        this.routes =
-                new Routes(
-                        registry,
-                        new SubjectsEndpoint(registry, parsing, requests),
-                        new SchemasEndpoint(registry, parsing),
-                        new SettingsEndpoint(registry, requests),
-                        new CompatibilityEndpoint(registry, parsing, requests),
-                        new ContextsEndpoint(registry),
-                        version);
+        var subjects = new SubjectsEndpoint(registry, parsing, requests);
+        var schemas = new SchemasEndpoint(registry, parsing);
+        var settings = new SettingsEndpoint(registry, requests);
+        var compatibility = new CompatibilityEndpoint(registry, parsing, requests);
+        var contexts = new ContextsEndpoint(registry);
+        serve("subjects.list", subjects::list);
+        serve("subjects.look-up", subjects::lookUp);
+        serve("subjects.delete", subjects::deleteSubject);
+        serve("subjects.versions", subjects::versions);
+        serve("subjects.register", subjects::register);
+        serve("subjects.version", subjects::version);
+        serve("subjects.delete-version", subjects::deleteVersion);
+        serve("subjects.schema", subjects::schema);
+        serve("subjects.referenced-by", subjects::referencedBy);
+        serve("subjects.metadata", subjects::latestWith);
+        serve("schemas.list", schemas::list);
+        serve("schemas.types", _ -> SchemasEndpoint.types());
+        serve("schemas.by-id", schemas::byId);
+        serve("schemas.by-guid", schemas::byGuid);
+        serve("schemas.config", settings::config);
+        serve("schemas.mode", settings::mode);
+        serve("schemas.compatibility", compatibility::check);
+        serve("contexts.list", contexts::list);
+        serve("contexts.delete", contexts::delete);
+        serve("registry.id", _ -> id());
+        serve(
+                "registry.version",
+                _ -> NODES.objectNode().put("version", version).put("commitId", ""));
+    }
+
+    private void serve(String name, Endpoint endpoint) {
+        on(
+                name,
+                (call, path) -> {
+                    Unsupported.rejectParameters(call);
+                    try {
+                        byte[] body =
+                                bytes(
+                                        endpoint.handle(
+                                                new Scoped(
+                                                        registry,
+                                                        call,
+                                                        context(call),
+                                                        path.segments())));
+                        call.send(200, mediaType(call.request()), body, body.length);
+                    } catch (Refusal refusal) {
+                        fail(
+                                call.request(),
+                                call.response(),
+                                refusal.code(),
+                                String.valueOf(refusal.getMessage()));
+                    }
+                });
+    }
+
+    private static String context(HttpCall call) {
+        List<String> path = call.segments();
+        if (path.size() < 2 || !path.getFirst().equals("contexts")) {
+            return Subject.DEFAULT_CONTEXT;
+        }
+        String context = Subject.parseContext(path.get(1));
+        if (context == null) {
+            throw Refusal.invalidSubject(path.get(1));
+        }
+        return context;
+    }
+
+    private static JsonNode id() {
+        ObjectNode response = NODES.objectNode().put("id", "");
+        ObjectNode scope = response.putObject("scope");
+        scope.putArray("path");
+        scope.putObject("clusters").put("schema-registry-cluster", "schema-registry");
+        return response;
+    }
+
+    /** The endpoints check the permission, because it applies to the topic behind an alias. */
+    @Override
+    protected void authorize(HttpCall call, RouteMatch path) {
+        RegistryRights.requireUser(call.caller());
     }
 
     @Override
-    protected void service(HttpServletRequest request, HttpServletResponse response)
+    protected void fail(HttpServletRequest request, HttpServletResponse response, Problem problem)
             throws IOException {
-        try {
-            var call = new HttpCall(request, response);
-            RegistryRights.requireUser(call.caller());
-            send(call, 200, routes.answer(call));
-        } catch (DryRunResult result) {
-            new HttpCall(request, response).json(200, result.toJson());
-        } catch (Refusal refusal) {
-            fail(request, response, refusal.code(), String.valueOf(refusal.getMessage()));
-        } catch (ProblemException e) {
-            Problem problem = e.problem();
-            if (problem.retryable()) {
-                response.setHeader("Retry-After", Long.toString(problem.retryAfterS()));
-            }
-            fail(request, response, problem.errorCode(), problem.detail());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            fail(request, response, 503, "the gateway is shutting down");
-        } catch (IOException e) {
-            LOG.debug(
-                    "{} {} ended: {}", request.getMethod(), request.getRequestURI(), e.toString());
-        } catch (RuntimeException e) {
-            LOG.error("{} {} failed", request.getMethod(), request.getRequestURI(), e);
-            fail(request, response, 500, "internal error in the gateway; see its log");
+        if (problem.retryable()) {
+            response.setHeader("Retry-After", Long.toString(problem.retryAfterS()));
         }
-    }
-
-    private static void send(HttpCall call, int status, JsonNode answer) throws IOException {
-        byte[] body = answer.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8);
-        call.send(status, mediaType(call.request()), body, body.length);
+        fail(request, response, problem.errorCode(), problem.detail());
     }
 
     private static void fail(
@@ -97,19 +148,17 @@ public final class RegistryServlet extends HttpServlet {
         }
         boolean isOptions = code == 405 && request.getMethod().equals("OPTIONS");
         byte[] body =
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put("error_code", code)
-                        .put("message", message)
-                        .toString()
-                        .getBytes(java.nio.charset.StandardCharsets.UTF_8);
-        int hundredths = 100;
-        response.setStatus(isOptions ? 200 : code > 999 ? code / hundredths : code);
+                isOptions
+                        ? new byte[0]
+                        : bytes(NODES.objectNode().put("error_code", code).put("message", message));
+        response.setStatus(isOptions ? 200 : code > 999 ? code / 100 : code);
         response.setContentType(mediaType(request));
-        response.setContentLength(isOptions ? 0 : body.length);
-        if (!isOptions) {
-            response.getOutputStream().write(body);
-        }
+        response.setContentLength(body.length);
+        response.getOutputStream().write(body);
+    }
+
+    private static byte[] bytes(JsonNode json) {
+        return json.toString().getBytes(StandardCharsets.UTF_8);
     }
 
     /** The registry's own type, unless the client wants plain JSON. */

@@ -28,18 +28,7 @@ final class SchemasEndpoint {
         this.parsing = parsing;
     }
 
-    JsonNode answer(Scoped request) {
-        request.allow("GET");
-        return switch (request.segment(1)) {
-            case "" -> list(request);
-            case "types" -> types();
-            case "ids" -> byId(request);
-            case "guids" -> byGuid(request);
-            default -> throw request.unknown();
-        };
-    }
-
-    private JsonNode list(Scoped request) {
+    JsonNode list(Scoped request) {
         ArrayNode answer = NODES.arrayNode();
         RegistryImage image = registry.current();
         var answers = new SchemaAnswers(request, parsing, image);
@@ -47,7 +36,7 @@ final class SchemasEndpoint {
         return answer;
     }
 
-    private static JsonNode types() {
+    static JsonNode types() {
         ArrayNode answer = NODES.arrayNode();
         for (SchemaType type : List.of(SchemaType.JSON, SchemaType.PROTOBUF, SchemaType.AVRO)) {
             answer.add(type.name());
@@ -55,10 +44,7 @@ final class SchemasEndpoint {
         return answer;
     }
 
-    private JsonNode byId(Scoped request) {
-        if (request.size() < 3 || request.size() > 4) {
-            throw request.unknown();
-        }
+    JsonNode byId(Scoped request) {
         int id = request.id(2);
         RegistryImage image = registry.known();
         RegisteredSchema schema = SchemaLookup.byId(image, id, request.querySubject(image));
@@ -78,8 +64,7 @@ final class SchemasEndpoint {
                             new SchemaAnswers(request, parsing, image).ofId(schema));
             case "schema" -> new SchemaAnswers(request, parsing, image).alone(schema);
             case "subjects" -> subjects(request, places(request, image, schema));
-            case "versions" -> versions(request.page(places(request, image, schema).stream()));
-            default -> throw request.unknown();
+            default -> versions(request.page(places(request, image, schema).stream()));
         };
     }
 
@@ -118,7 +103,7 @@ final class SchemasEndpoint {
         return answer;
     }
 
-    private JsonNode byGuid(Scoped request) {
+    JsonNode byGuid(Scoped request) {
         UUID guid = guid(request.segment(2));
         RegistryImage image = registry.current();
         ArrayNode ids = NODES.arrayNode();
@@ -133,11 +118,9 @@ final class SchemasEndpoint {
         if (any == null) {
             throw Refusal.unknownSchema(request.segment(2));
         }
-        return switch (request.segment(3)) {
-            case "" -> new SchemaAnswers(request, parsing, image).ofId(any);
-            case "ids" -> ids;
-            default -> throw request.unknown();
-        };
+        return request.segment(3).equals("ids")
+                ? ids
+                : new SchemaAnswers(request, parsing, image).ofId(any);
     }
 
     private static UUID guid(String text) {

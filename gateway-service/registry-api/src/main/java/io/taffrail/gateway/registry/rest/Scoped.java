@@ -94,30 +94,4 @@ record Scoped(Registry registry, HttpCall call, String context, List<String> pat
         boolean isHeadForGet = method.equals("GET") && call.method().equals("HEAD");
         return isHeadForGet || call.method().equals(method);
     }
-
-    void allow(String... methods) {
-        for (String method : methods) {
-            if (isMethod(method)) {
-                return;
-            }
-        }
-        String allowed = String.join(", ", methods);
-        call.response().setHeader("Allow", allowed);
-        throw new ProblemException(
-                new Problem(
-                        405,
-                        405,
-                        "method-not-allowed",
-                        "Method not allowed",
-                        call.method() + " is not allowed on this resource: use " + allowed,
-                        false));
-    }
-
-    ProblemException unknown() {
-        return new ProblemException(
-                Problem.notFound(
-                        "no endpoint at "
-                                + call.path()
-                                + ": see /openapi.json for the available endpoints"));
-    }
 }

@@ -30,8 +30,6 @@ final class SettingsEndpoint {
     }
 
     JsonNode config(Scoped request) throws IOException, InterruptedException {
-        requireShort(request);
-        request.allow("GET", "PUT", "DELETE");
         String subject = subject(request);
         if (request.isMethod("GET")) {
             return json(readConfig(request, subject));
@@ -77,12 +75,6 @@ final class SettingsEndpoint {
                 after == null ? null : json(after));
     }
 
-    private static void requireShort(Scoped request) {
-        if (request.size() > 2) {
-            throw request.unknown();
-        }
-    }
-
     /** Null for the whole registry. */
     private static @Nullable String subject(Scoped request) {
         String subject = request.subject(1).text();
@@ -116,8 +108,6 @@ final class SettingsEndpoint {
     }
 
     JsonNode mode(Scoped request) throws IOException, InterruptedException {
-        requireShort(request);
-        request.allow("GET", "PUT", "DELETE");
         String subject = subject(request);
         if (request.isMethod("GET")) {
             return json(readMode(request, subject));

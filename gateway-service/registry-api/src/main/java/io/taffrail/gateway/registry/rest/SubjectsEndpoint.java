@@ -18,7 +18,6 @@ import io.taffrail.schema.rules.SchemaRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.IntNode;
@@ -39,26 +38,7 @@ final class SubjectsEndpoint {
         this.requests = requests;
     }
 
-    JsonNode answer(Scoped request) throws IOException, InterruptedException {
-        boolean isOfVersions = request.size() < 3 || request.segment(2).equals("versions");
-        if (request.size() == 3 && request.segment(2).equals("metadata")) {
-            return latestWith(request);
-        }
-        if (!isOfVersions) {
-            throw request.unknown();
-        }
-        return switch (request.size()) {
-            case 1 -> list(request);
-            case 2 -> subject(request);
-            case 3 -> versions(request);
-            case 4 -> version(request);
-            case 5 -> ofVersion(request);
-            default -> throw request.unknown();
-        };
-    }
-
-    private JsonNode list(Scoped request) {
-        request.allow("GET");
+    JsonNode list(Scoped request) {
         RegistryImage image = registry.current();
         boolean isVerbose = request.flag("verbose");
         ArrayNode subjects = NODES.arrayNode();
@@ -72,13 +52,8 @@ final class SubjectsEndpoint {
         return subjects;
     }
 
-    private JsonNode subject(Scoped request) throws IOException, InterruptedException {
-        request.allow("POST", "DELETE");
-        return request.isMethod("POST") ? lookUp(request) : deleteSubject(request);
-    }
-
     /** Whether a schema is registered, and as which version. */
-    private JsonNode lookUp(Scoped request) throws IOException, InterruptedException {
+    JsonNode lookUp(Scoped request) throws IOException, InterruptedException {
         RegistryImage image = registry.current();
         Subject subject = request.subject(1, image);
         RegistryRights.require(request, Operation.DESCRIBE, subject.text());
@@ -94,7 +69,7 @@ final class SubjectsEndpoint {
                                         request.flag("deleted")));
     }
 
-    private JsonNode deleteSubject(Scoped request) {
+    JsonNode deleteSubject(Scoped request) {
         String subject = request.subject(1, registry.current()).text();
         RegistryRights.require(request, Operation.DELETE, subject);
         boolean isPermanent = request.flag("permanent");
@@ -131,11 +106,7 @@ final class SubjectsEndpoint {
         return answer;
     }
 
-    private JsonNode versions(Scoped request) throws IOException, InterruptedException {
-        request.allow("GET", "POST");
-        if (request.isMethod("POST")) {
-            return register(request);
-        }
+    JsonNode versions(Scoped request) {
         RegistryImage image = registry.current();
         String subject = visible(request, image);
         boolean isDeletedOnly = request.flag("deletedOnly");
@@ -160,7 +131,7 @@ final class SubjectsEndpoint {
         return subject;
     }
 
-    private JsonNode register(Scoped request) throws IOException, InterruptedException {
+    JsonNode register(Scoped request) throws IOException, InterruptedException {
         HttpCall call = request.call();
         Subject subject = request.subject(1, registry.current());
         RegistryRights.require(request, Operation.WRITE, subject.text());
@@ -181,14 +152,14 @@ final class SubjectsEndpoint {
         return new SchemaAnswers(request, parsing, registry.image()).version(registered);
     }
 
-    private JsonNode version(Scoped request) {
-        request.allow("GET", "DELETE");
+    JsonNode version(Scoped request) {
+        RegistryImage image = registry.current();
+        return new SchemaAnswers(request, parsing, image)
+                .version(find(request, image, request.flag("deleted")));
+    }
+
+    JsonNode deleteVersion(Scoped request) {
         Integer version = request.version(3);
-        if (request.isMethod("GET")) {
-            RegistryImage image = registry.current();
-            return new SchemaAnswers(request, parsing, image)
-                    .version(find(request, image, version, request.flag("deleted")));
-        }
         String subject = request.subject(1, registry.current()).text();
         RegistryRights.require(request, Operation.DELETE, subject);
         boolean isPermanent = request.flag("permanent");
@@ -201,8 +172,8 @@ final class SubjectsEndpoint {
                                 deletion(before, subject, List.of(deleted), isPermanent)));
     }
 
-    private RegisteredSchema find(
-            Scoped request, RegistryImage image, @Nullable Integer version, boolean isDeletedToo) {
+    private RegisteredSchema find(Scoped request, RegistryImage image, boolean isDeletedToo) {
+        Integer version = request.version(3);
         String subject = visible(request, image);
         RegisteredSchema found =
                 version == null ? image.latest(subject) : image.versions(subject).get(version);
@@ -216,33 +187,25 @@ final class SubjectsEndpoint {
                 : Refusal.unknownSubject(subject);
     }
 
-    private JsonNode ofVersion(Scoped request) {
-        request.allow("GET");
-        boolean isForReferences = request.segment(4).equals("referencedby");
+    JsonNode schema(Scoped request) {
         RegistryImage image = registry.current();
-        RegisteredSchema schema =
-                find(
-                        request,
-                        image,
-                        request.version(3),
-                        isForReferences || request.flag("deleted"));
-        return switch (request.segment(4)) {
-            case "schema" -> new SchemaAnswers(request, parsing, image).alone(schema);
-            case "referencedby" ->
-                    numbers(
-                            request.page(
-                                    image.usersOf(schema).stream()
-                                            .filter(user -> !user.isDeleted())
-                                            .map(RegisteredSchema::id)
-                                            .distinct()
-                                            .sorted()));
-            default -> throw request.unknown();
-        };
+        return new SchemaAnswers(request, parsing, image)
+                .alone(find(request, image, request.flag("deleted")));
+    }
+
+    JsonNode referencedBy(Scoped request) {
+        RegistryImage image = registry.current();
+        return numbers(
+                request.page(
+                        image.usersOf(find(request, image, true)).stream()
+                                .filter(user -> !user.isDeleted())
+                                .map(RegisteredSchema::id)
+                                .distinct()
+                                .sorted()));
     }
 
     /** The newest version whose metadata has the given properties. */
-    private JsonNode latestWith(Scoped request) {
-        request.allow("GET");
+    JsonNode latestWith(Scoped request) {
         RegistryImage image = registry.current();
         String subject = visible(request, image);
         if (!image.hasSubject(subject)) {

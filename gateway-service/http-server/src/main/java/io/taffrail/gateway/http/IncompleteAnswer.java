@@ -1,4 +1,4 @@
-package io.taffrail.gateway.rest;
+package io.taffrail.gateway.http;
 
 import java.io.IOException;
 
@@ -6,10 +6,10 @@ import java.io.IOException;
  * The rest of an answer cannot be sent after its first part. The container then breaks the
  * connection, so that the client does not take the part for the whole.
  */
-final class IncompleteAnswer extends IOException {
+public final class IncompleteAnswer extends IOException {
     private static final long serialVersionUID = 1L;
 
-    IncompleteAnswer(String why) {
+    public IncompleteAnswer(String why) {
         super(why);
     }
 }

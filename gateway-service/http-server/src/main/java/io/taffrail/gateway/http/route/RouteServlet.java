@@ -1,14 +1,11 @@
-package io.taffrail.gateway.rest;
+package io.taffrail.gateway.http.route;
 
 import io.taffrail.gateway.http.DryRunResult;
 import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.IncompleteAnswer;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.ProxyErrors;
-import io.taffrail.gateway.http.route.Need;
-import io.taffrail.gateway.http.route.Route;
-import io.taffrail.gateway.http.route.RouteMatch;
-import io.taffrail.gateway.http.route.RouteTable;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import jakarta.servlet.ServletException;
@@ -56,6 +53,11 @@ public class RouteServlet extends HttpServlet {
         return true;
     }
 
+    protected void fail(HttpServletRequest request, HttpServletResponse response, Problem problem)
+            throws IOException {
+        ProxyErrors.answerByPath(request, response, problem);
+    }
+
     @Override
     protected final void service(HttpServletRequest request, HttpServletResponse response)
             throws IOException {
@@ -64,11 +66,10 @@ public class RouteServlet extends HttpServlet {
         } catch (DryRunResult result) {
             new HttpCall(request, response).json(200, result.toJson());
         } catch (ProblemException e) {
-            ProxyErrors.answerByPath(request, response, e.problem());
+            fail(request, response, e.problem());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            ProxyErrors.answerByPath(
-                    request, response, Problem.overloaded("the gateway is shutting down"));
+            fail(request, response, Problem.overloaded("the gateway is shutting down"));
         } catch (IncompleteAnswer e) {
             LOG.warn(
                     "{} {} was aborted: {}",
@@ -82,21 +83,24 @@ public class RouteServlet extends HttpServlet {
                     "{} {} ended: {}", request.getMethod(), request.getRequestURI(), e.toString());
         } catch (RuntimeException | ServletException e) {
             LOG.error("{} {} failed", request.getMethod(), request.getRequestURI(), e);
-            String detail = "internal error in the gateway; see its log";
-            ProxyErrors.answerByPath(
-                    request,
-                    response,
-                    new Problem(500, 500, "internal", "Internal error", detail, true));
+
+            fail(request, response, Problem.internalError());
         }
     }
 
     private void dispatch(HttpCall call)
             throws IOException, InterruptedException, ServletException {
-        RouteMatch path = RouteTable.find(call.method(), call.segments());
+        List<String> segments = RouteTable.withoutContext(call.segments());
+        RouteMatch path = RouteTable.find(call.method(), segments);
         Handler handler = path == null ? null : handlers.get(path.route().handler());
         if (path == null || handler == null || (call.method().equals("HEAD") && !supportsHead())) {
-            throw new ProblemException(unmatched(call));
+            throw new ProblemException(unmatched(call, segments));
         }
+        authorize(call, path);
+        handler.handle(call, path);
+    }
+
+    protected void authorize(HttpCall call, RouteMatch path) {
         if (path.route().need() instanceof Need.Right(var operation, var kind, String variable)
                 && variable != null) {
             String name = path.get(variable);
@@ -107,11 +111,9 @@ public class RouteServlet extends HttpServlet {
                 call.require(operation, kind, name);
             }
         }
-        handler.handle(call, path);
     }
 
-    private Problem unmatched(HttpCall call) {
-        List<String> path = call.segments();
+    private Problem unmatched(HttpCall call, List<String> path) {
         List<Route> siblings =
                 RouteTable.near(path).stream()
                         .filter(route -> handlers.containsKey(route.handler()))
@@ -125,8 +127,7 @@ public class RouteServlet extends HttpServlet {
                         .collect(Collectors.joining(", "));
         if (!allowed.isEmpty()) {
             call.response().setHeader("Allow", allowed);
-            String detail = call.method() + " is not allowed on this resource: use " + allowed;
-            return new Problem(405, 405, "method-not-allowed", "Method not allowed", detail, false);
+            return Problem.methodNotAllowed(call.method(), allowed);
         }
         String endings =
                 siblings.stream()
