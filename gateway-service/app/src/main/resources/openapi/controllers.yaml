@@ -113,6 +113,45 @@ paths:
         required: true
         content:
           application/json: {schema: {$ref: '#/components/schemas/TopicDefinition'}}
+  /ui/v1/brokers/{broker}:
+    get:
+      parameters:
+      - {$ref: '#/components/parameters/list_q'}
+      - {name: sort, in: query, schema: {type: string, default: name, enum: [name, size]}}
+      - {$ref: '#/components/parameters/list_order'}
+      - {$ref: '#/components/parameters/list_offset'}
+      - {$ref: '#/components/parameters/list_limit'}
+  /ui/v1/topics:
+    get:
+      parameters:
+      - {$ref: '#/components/parameters/list_q'}
+      - {name: sort, in: query, schema: {type: string, default: name, enum: [name, partitions, size, records, bytes, lag]}}
+      - {$ref: '#/components/parameters/list_order'}
+      - {$ref: '#/components/parameters/list_offset'}
+      - {$ref: '#/components/parameters/list_limit'}
+      - {name: internal, in: query, description: 'Whether to include internal topics.', schema: {type: boolean, default: false}}
+  /ui/v1/groups:
+    get:
+      parameters:
+      - {$ref: '#/components/parameters/list_q'}
+      - {name: sort, in: query, schema: {type: string, default: name, enum: [name, lag, seconds, members]}}
+      - {$ref: '#/components/parameters/list_order'}
+      - {$ref: '#/components/parameters/list_offset'}
+      - {$ref: '#/components/parameters/list_limit'}
+  /ui/v1/series:
+    get:
+      parameters:
+      - {name: range, in: query, schema: {type: string, default: 15m, enum: [15m, 24h, 30d]}}
+      - {name: names, in: query, description: 'Up to 50 series, such as bytes_in,topic/orders/records_in.', schema: {type: string, default: ''}}
+  /ui/v1/events:
+    get:
+      parameters:
+      - {name: before, in: query, description: 'Only events with a lower index.', schema: {type: integer, format: int64, default: 9223372036854775807}}
+      - {$ref: '#/components/parameters/list_limit'}
+      - {name: type, in: query, description: 'Types such as LEADER_CHANGED, or kinds such as election.', schema: {type: string, default: ''}}
+      - {name: q, in: query, description: 'A substring of the subject, the type or the principal.', schema: {type: string, default: ''}}
+      - {name: from, in: query, description: 'The start time, in ms since the epoch.', schema: {type: integer, format: int64, default: 0}}
+      - {name: to, in: query, description: 'The end time, exclusive.', schema: {type: integer, format: int64, default: 9223372036854775807}}
   /ui/v1/sql:
     post:
       responses:
@@ -130,6 +169,11 @@ paths:
           application/json: {schema: {$ref: '#/components/schemas/JsonValue'}}
           application/octet-stream: {schema: {type: string, format: binary}}
 components:
+  parameters:
+    list_q: {name: q, in: query, description: 'A substring of the name.', schema: {type: string, default: ''}}
+    list_order: {name: order, in: query, schema: {type: string, default: asc, enum: [asc, desc]}}
+    list_offset: {name: offset, in: query, description: 'The number of items to skip.', schema: {type: integer, format: int32, default: 0}}
+    list_limit: {name: limit, in: query, description: 'The maximum number of items, up to 1000.', schema: {type: integer, format: int32, default: 100}}
   schemas:
     TopicFailures:
       type: object

@@ -225,7 +225,7 @@ public sealed interface Channel {
 
         default String text(String name, String otherwise) {
             String given = get(name);
-            return given == null ? otherwise : given;
+            return given == null || given.isEmpty() ? otherwise : given;
         }
 
         default String required(String name) {
@@ -237,7 +237,14 @@ public sealed interface Channel {
         }
 
         default boolean flag(String name) {
-            return Boolean.parseBoolean(text(name, "false"));
+            String given = text(name, "false");
+            return switch (given.toLowerCase(Locale.ROOT)) {
+                case "true", "1", "yes", "on" -> true;
+                case "false", "0", "no", "off" -> false;
+                default ->
+                        throw new BadChannel(
+                                "invalid " + name + " " + given + ": use true or false");
+            };
         }
 
         default boolean isDescending() {

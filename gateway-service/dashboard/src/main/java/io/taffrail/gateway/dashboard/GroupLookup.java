@@ -44,20 +44,13 @@ final class GroupLookup {
      */
     CompletableFuture<Answer<GroupDetail>> detail(String name, @Nullable GroupSnapshot snapshot) {
         GroupEntry entry = snapshot == null ? null : snapshot.groups().get(name);
+        Answer<Standing> unknown =
+                Answer.refused(Rejection.GROUP_ID_NOT_FOUND, "group " + name + " does not exist");
         return directory
                 .standings(List.of(name))
                 .thenCompose(answers ->
-                        switch (answers.get(name)) {
-                            case Answer.Given<Standing> given -> measure(given.value(), entry);
-                            case Answer.Refused<Standing> refused ->
-                                    CompletableFuture.completedFuture(
-                                            Answer.refused(refused.rejected()));
-                            case null ->
-                                    CompletableFuture.completedFuture(
-                                            Answer.refused(
-                                                    Rejection.GROUP_ID_NOT_FOUND,
-                                                    "group " + name + " does not exist"));
-                        });
+                        answers.getOrDefault(name, unknown)
+                                .thenRequest(standing -> measure(standing, entry)));
     }
 
     private CompletableFuture<Answer<GroupDetail>> measure(

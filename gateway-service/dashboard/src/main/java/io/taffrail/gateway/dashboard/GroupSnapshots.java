@@ -120,13 +120,7 @@ final class GroupSnapshots {
         return directory
                 .list()
                 .thenCompose(answer ->
-                        switch (answer) {
-                            case Answer.Refused<List<Listed>> refused ->
-                                    CompletableFuture.completedFuture(
-                                            Answer.refused(refused.rejected()));
-                            case Answer.Given<List<Listed>> given ->
-                                    measure(given.value()).thenApply(Answer::of);
-                        });
+                        answer.thenRequest(listed -> measure(listed).thenApply(Answer::of)));
     }
 
     private CompletableFuture<GroupSnapshot> measure(List<Listed> listed) {

@@ -57,12 +57,7 @@ final class TransactionLookup {
     CompletableFuture<Answer<TransactionPage>> page(@Nullable GroupSnapshot groups) {
         return directory
                 .list(Wanted.OPEN)
-                .thenCompose(answer ->
-                        switch (answer) {
-                            case Answer.Refused<List<Listed>>(var why) ->
-                                    CompletableFuture.completedFuture(Answer.refused(why));
-                            case Answer.Given<List<Listed>>(var listed) -> describe(listed, groups);
-                        });
+                .thenCompose(answer -> answer.thenRequest(listed -> describe(listed, groups)));
     }
 
     private CompletableFuture<Answer<TransactionPage>> describe(

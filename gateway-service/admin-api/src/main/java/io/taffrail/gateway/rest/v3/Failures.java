@@ -21,12 +21,12 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
 
 /**
- * Failed requests in version 3's own form, or as problem+json for clients that accept it. Before
- * Spring's own advice, which knows one form only.
+ * Turns the exceptions of controllers into responses, in the format of the API that the path
+ * belongs to. It precedes Spring's own advice, which has only one format.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 @RestControllerAdvice(basePackageClasses = Failures.class)
-public final class Failures {
+public class Failures {
 
     private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
 
@@ -67,7 +67,7 @@ public final class Failures {
                                 + failure.getValue()
                                 + (failure.getRequiredType() == boolean.class
                                         ? " is invalid. Use true or false."
-                                        : " is not a valid number.")),
+                                        : " is invalid. See /swagger-ui.html for the valid values.")),
                 request);
     }
 
@@ -93,20 +93,15 @@ public final class Failures {
                     request);
         }
         LOG.error("{} {} failed", request.getMethod(), request.getRequestURI(), failure);
-        return answer(
-                new Problem(
-                        500,
-                        500,
-                        "internal",
-                        "Internal error",
-                        "The request failed because of an internal error. See the gateway's log.",
-                        true),
-                request);
+        return answer(Problem.internalError(), request);
     }
 
-    static ResponseEntity<?> answer(Problem problem, HttpServletRequest request) {
+    protected static ResponseEntity<?> answer(Problem problem, HttpServletRequest request) {
         String accept = request.getHeader("Accept");
-        boolean isOurForm = accept != null && accept.contains(Problem.MEDIA_TYPE);
+        String path = request.getServletPath();
+        boolean isOurForm =
+                !(path.startsWith("/v3") || path.startsWith("/brokers"))
+                        || (accept != null && accept.contains(Problem.MEDIA_TYPE));
         var response = ResponseEntity.status(isOurForm ? problem.status() : problem.proxyStatus());
         if (problem.retryable()) {
             response.header("Retry-After", Long.toString(problem.retryAfterS()));

@@ -6,7 +6,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.Objects;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
-import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.HttpRequestMethodNotSupportedException;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -23,12 +22,12 @@ public final class UnknownPaths {
 
     @ExceptionHandler
     ResponseEntity<?> onProblem(ProblemException failure, HttpServletRequest request) {
-        return answer(failure.problem(), request);
+        return Failures.answer(failure.problem(), request);
     }
 
     @ExceptionHandler
     ResponseEntity<?> onPath(NoResourceFoundException failure, HttpServletRequest request) {
-        return answer(nothingAt(request.getRequestURI()), request);
+        return Failures.answer(nothingAt(request.getRequestURI()), request);
     }
 
     /** For a path that leads nowhere. */
@@ -43,32 +42,11 @@ public final class UnknownPaths {
     ResponseEntity<?> onMethod(
             HttpRequestMethodNotSupportedException failure, HttpServletRequest request) {
         String[] methods = Objects.requireNonNullElse(failure.getSupportedMethods(), new String[0]);
-        var problem =
-                new Problem(
-                        405,
-                        405,
-                        "method-not-allowed",
-                        "Method not allowed",
-                        "Method "
-                                + failure.getMethod()
-                                + " is not allowed on this path. Use "
-                                + String.join(", ", methods)
-                                + ".",
-                        false);
-        ResponseEntity<?> answer = answer(problem, request);
+        var problem = Problem.methodNotAllowed(failure.getMethod(), String.join(", ", methods));
+        ResponseEntity<?> answer = Failures.answer(problem, request);
         return ResponseEntity.status(answer.getStatusCode())
                 .headers(answer.getHeaders())
                 .header("Allow", String.join(", ", methods))
                 .body(answer.getBody());
-    }
-
-    private static ResponseEntity<?> answer(Problem problem, HttpServletRequest request) {
-        String path = request.getServletPath();
-        if (path.startsWith("/v3") || path.startsWith("/brokers")) {
-            return Failures.answer(problem, request);
-        }
-        return ResponseEntity.status(problem.status())
-                .contentType(MediaType.APPLICATION_PROBLEM_JSON)
-                .body(problem.toJson(request.getRequestURI()));
     }
 }

@@ -121,7 +121,7 @@ public final class ApiDescription implements OpenApiCustomizer {
             return;
         }
         if (written.getParameters() != null) {
-            written.getParameters().forEach(each -> addIfAbsent(derived, each));
+            written.getParameters().forEach(derived::addParametersItem);
         }
         if (written.getRequestBody() != null) {
             derived.setRequestBody(written.getRequestBody());
