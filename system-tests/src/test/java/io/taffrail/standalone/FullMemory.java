@@ -3,6 +3,8 @@ package io.taffrail.standalone;
 import com.sun.tools.attach.VirtualMachine;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryUsage;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +20,9 @@ public final class FullMemory {
 
     private static final String HEAP = "heap";
     private static final String DIRECT = "direct";
+    private static final String MOST = "most";
     private static final int PIECE_BYTES = 1 << 20;
+    private static final List<byte[]> RETAINED = new ArrayList<>();
 
     private FullMemory() {}
 
@@ -34,6 +38,11 @@ public final class FullMemory {
         fill(DIRECT, pid, directory);
     }
 
+    /** Keeps 95% of the serial collector's old generation, which the process survives. */
+    public static void ofMostOfTheHeap(long pid, Path directory) throws Exception {
+        fill(MOST, pid, directory);
+    }
+
     private static void fill(String memory, long pid, Path directory) throws Exception {
         Path jar = directory.resolve("full-memory.jar");
         write(jar);
@@ -47,7 +56,21 @@ public final class FullMemory {
 
     /** What the other process runs: in a thread of its own, so that nothing catches the error. */
     public static void agentmain(String memory) {
-        new Thread(() -> fill(memory)).start();
+        new Thread(memory.equals(MOST) ? FullMemory::retainMost : () -> fill(memory)).start();
+    }
+
+    private static void retainMost() {
+        System.gc();
+        MemoryUsage old =
+                ManagementFactory.getMemoryPoolMXBeans().stream()
+                        .filter(pool -> pool.getName().equals("Tenured Gen"))
+                        .findFirst()
+                        .orElseThrow()
+                        .getUsage();
+        for (long used = old.getUsed(); used < old.getMax() * 0.95; used += PIECE_BYTES) {
+            RETAINED.add(new byte[PIECE_BYTES]);
+        }
+        System.gc();
     }
 
     private static void fill(String memory) {

@@ -67,7 +67,8 @@ public final class LocalCluster implements AutoCloseable {
     /**
      * @param environment of the nodes, each variable as NAME=VALUE
      */
-    static LocalCluster withEnvironment(Path directory, List<String> environment, String... shape) {
+    public static LocalCluster withEnvironment(
+            Path directory, List<String> environment, String... shape) {
         return up(directory, FIRST_PORT + PORTS_EACH, environment, shape);
     }
 
@@ -105,7 +106,7 @@ public final class LocalCluster implements AutoCloseable {
         List<String> words = new ArrayList<>();
         words.addAll(List.of("cluster", command, "--data", directory.toString()));
         words.addAll(List.of(more));
-        if (Files.exists(directory.resolve("cluster.properties"))) {
+        if (environment.isEmpty() && Files.exists(directory.resolve("cluster.properties"))) {
             return TaffrailCommand.run(words.toArray(String[]::new));
         }
         words.addFirst(Path.of("..", "taffrail").toString());
@@ -133,6 +134,12 @@ public final class LocalCluster implements AutoCloseable {
         return run.output();
     }
 
+    /** Starts a stopped node with these variables, each as NAME=VALUE. */
+    public void start(String node, List<String> environment) {
+        Program started = taffrail(directory, environment, "start", node);
+        assertThat(started.exitCode()).as(started.output()).isZero();
+    }
+
     public String bootstrapServers() {
         return "127.0.0.1:%d,127.0.0.1:%d,127.0.0.1:%d"
                 .formatted(brokerPort(1), brokerPort(2), brokerPort(3));
@@ -148,15 +155,15 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Where a controller tells of the metadata. */
-    String controllerUrl(int controller) {
+    public String controllerUrl(int controller) {
         return "http://127.0.0.1:" + (firstPort + AMONG_NODES + 40 + controller);
     }
 
-    String brokerUrl(int broker) {
+    public String brokerUrl(int broker) {
         return "http://127.0.0.1:" + (firstPort + AMONG_NODES + 60 + broker);
     }
 
-    Admin admin() {
+    public Admin admin() {
         return admin;
     }
 
@@ -165,7 +172,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** The process of a node that runs. */
-    long pid(String node) {
+    public long pid(String node) {
         try {
             return Long.parseLong(Files.readString(directory.resolve(node).resolve("pid")).strip());
         } catch (IOException e) {
@@ -178,7 +185,7 @@ public final class LocalCluster implements AutoCloseable {
         return Files.readString(directory.resolve(node).resolve("log"));
     }
 
-    String activeController() {
+    public String activeController() {
         return run("status")
                 .lines()
                 .filter(line -> line.contains("(active)"))

@@ -8,6 +8,7 @@ import com.sun.jdi.VirtualMachine;
 import com.sun.jdi.connect.AttachingConnector;
 import com.sun.jdi.connect.Connector;
 import io.taffrail.standalone.Standalone;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -26,14 +27,14 @@ public final class EndedThreads {
     }
 
     /** What makes a node listen for {@link #endThread}. */
-    static String option(int port) {
+    public static String option(int port) {
         return "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:" + port;
     }
 
     /**
      * @param thread a part of its name
      */
-    static void endThread(int port, String thread) throws Exception {
+    public static void endThread(int port, String thread) throws Exception {
         AttachingConnector sockets =
                 Bootstrap.virtualMachineManager().attachingConnectors().stream()
                         .filter(each -> each.name().equals("com.sun.jdi.SocketAttach"))
@@ -44,15 +45,26 @@ public final class EndedThreads {
         to.get("port").setValue(Integer.toString(port));
         VirtualMachine node = sockets.attach(to);
         try {
-            ReferenceType here = node.classesByName(EndedThreads.class.getName()).getFirst();
             ThreadReference target =
                     node.allThreads().stream()
                             .filter(each -> each.name().contains(thread))
                             .findFirst()
                             .orElseThrow(() -> new AssertionError("no thread is called " + thread));
-            target.stop((ObjectReference) here.getValue(here.fieldByName("END_OF_THREAD")));
+            target.stop(errorIn(node));
         } finally {
             node.dispose();
         }
+    }
+
+    /** A node with its own main class gets one of the errors that every JVM preallocates. */
+    private static ObjectReference errorIn(VirtualMachine node) {
+        List<ReferenceType> here = node.classesByName(EndedThreads.class.getName());
+        return here.isEmpty()
+                ? node.classesByName(OutOfMemoryError.class.getName())
+                        .getFirst()
+                        .instances(1)
+                        .getFirst()
+                : (ObjectReference)
+                        here.getFirst().getValue(here.getFirst().fieldByName("END_OF_THREAD"));
     }
 }

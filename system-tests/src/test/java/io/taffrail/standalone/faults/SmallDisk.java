@@ -76,8 +76,18 @@ public final class SmallDisk implements AutoCloseable {
                 mountPoint.toString());
     }
 
+    /** Blocks all writes for this time. A shell ends the stall even if the test is killed. */
+    public void stall(int seconds) throws Exception {
+        run(
+                "sh",
+                "-c",
+                "fsfreeze -f \"$0\" && sleep $1 && fsfreeze -u \"$0\"",
+                mountPoint.toString(),
+                "" + seconds);
+    }
+
     /** The file system finds itself damaged and takes no further write, as after a bad sector. */
-    void breakDown() throws IOException {
+    public void breakDown() throws IOException {
         Files.writeString(Path.of("/sys/fs/ext4", device, "trigger_fs_error"), "1");
     }
 

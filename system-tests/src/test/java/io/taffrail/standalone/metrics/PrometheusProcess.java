@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A real Prometheus with the rules of this repository, which asks each target every second. */
+/** A real Prometheus. */
 final class PrometheusProcess implements AutoCloseable {
 
     private final HttpClient client = HttpClient.newHttpClient();
@@ -25,15 +25,25 @@ final class PrometheusProcess implements AutoCloseable {
     private final Process process;
 
     /**
+     * With the shipped rules, and a scrape every second.
+     *
      * @param clusters the targets of each, as host:port, by the name that it is told apart by
      */
     PrometheusProcess(Path directory, Map<String, List<String>> clusters) throws IOException {
+        this(directory, clusters, Observability.RULES, 1);
+    }
+
+    /**
+     * @param intervalS between scrapes, which is also their timeout
+     */
+    PrometheusProcess(Path directory, Map<String, List<String>> clusters, Path rules, int intervalS)
+            throws IOException {
         port = FreePorts.next();
         Path config = directory.resolve("prometheus.yml");
         Files.writeString(
                 config,
                 """
-                global: {scrape_interval: 1s, evaluation_interval: 1s}
+                global: {scrape_interval: %ds, evaluation_interval: %<ds}
                 rule_files: ["%s/*.yml"]
                 scrape_configs:
                   - job_name: taffrail
@@ -41,7 +51,7 @@ final class PrometheusProcess implements AutoCloseable {
                     honor_labels: %b
                     static_configs: [%s]
                 """
-                        .formatted(Observability.RULES, honorsLabels(), configs(clusters)));
+                        .formatted(intervalS, rules, honorsLabels(), configs(clusters)));
         process =
                 new ProcessBuilder(
                                 "prometheus",
