@@ -5,6 +5,9 @@
 //   state(name)   reads what the dialog would change
 //   change(name), remove(name)  interfere while the dialog is open; absent if the target cannot change in that way
 //   isChangeElsewhere  true if change() alters the plan, but not what state() reads
+//   offline(name)  turns the topic of that name, whose partition 1 will go offline, into a target
+//   result(name)  whether the target is now as announced
+//   announces  by state, what the dialog must say
 //   isCached  true if all targets share one query, whose earlier result the page would show first
 import { spawn } from "node:child_process";
 import { createServer } from "node:http";
@@ -32,16 +35,20 @@ function connectWorker(port, connectors) {
   }).listen(port, "127.0.0.1").unref();
 }
 
+const request = (url, method, path, body) => fetch(new URL(path, url), { method, headers: { "Content-Type": "application/json" }, ...(body === undefined ? {} : { body: JSON.stringify(body) }) });
+
+/** Sends requests that must succeed. */
+export const apiOf = (url) => async (method, path, body) => {
+  const response = await request(url, method, path, body);
+  const text = await response.text();
+  if (!response.ok || response.status === 207) throw new Error(`${method} ${path}: ${response.status} ${text}`);
+  return text === "" ? null : JSON.parse(text);
+};
+
 export async function confirmations({ page, url, kafka, hanging, connectPort }) {
-  const request = (method, path, body) => fetch(url + path, { method, headers: { "Content-Type": "application/json" }, ...(body === undefined ? {} : { body: JSON.stringify(body) }) });
-  const api = async (method, path, body) => {
-    const response = await request(method, path, body);
-    const text = await response.text();
-    if (!response.ok || response.status === 207) throw new Error(`${method} ${path}: ${response.status} ${text}`);
-    return text === "" ? null : JSON.parse(text);
-  };
+  const api = apiOf(url);
   const read = async (path, pick = (body) => body) => {
-    const response = await request("GET", path);
+    const response = await request(url, "GET", path);
     return response.ok ? pick(await response.json()) : response.status;
   };
   const dialog = page.getByRole("dialog");
@@ -53,6 +60,7 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
   const topicState = (name) => read(`/ui/v1/topics/${name}`, ({ id, partitionsById }) => [id, Object.values(partitionsById).map(({ replicas, leader, startOffset }) => [replicas, leader, startOffset])]);
   const produce = (name) => api("POST", `/topics/${name}/records`, "record");
   const ofTopic = { create: createTopic, path: (name) => `/topics/${name}/partitions`, state: topicState, remove: deleteTopic };
+  const asItIs = () => undefined;
   const queue = (name) => `/topics/${name}/queues/${name}`;
   const ofQueue = {
     // A queue whose only record is a dead letter.
@@ -75,9 +83,10 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
 
   const commit = (group, offset) => api("POST", "/transactions", { records: [{ topic: "consumed", value: 1 }], offsets: { [group]: [{ topic: "consumed", partition: 0, offset }] } });
   const ofGroup = {
+    offline: (name) => api("POST", "/transactions", { records: [{ topic: "consumed", value: 1 }], offsets: { [name]: [{ topic: name, partition: 1, offset: 0 }] } }),
     create: (name) => commit(name, 0),
     path: (name) => `/groups/${name}`,
-    state: (name) => read(`/ui/v1/groups/${name}`, ({ partitions }) => partitions[0]?.committed),
+    state: (name) => read(`/ui/v1/groups/${name}`, ({ partitions }) => partitions.map(({ committed }) => committed)),
     change: (name) => commit(name, 1),
     remove: (name) => api("DELETE", `${CLUSTER}/consumer-groups/${name}`),
   };
@@ -154,6 +163,23 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
   const unbalanced = (name) => createOn(name, [one, other]).then(() => moved(name, [other, one]));
   const drain = (method) => api(method, `${CLUSTER}/brokers/${other}/drain`);
 
+  const ofTableKey = {
+    create: (name) => createTopic(name, { configs: [{ name: "cleanup.policy", value: "compact" }] }).then(() => api("PUT", `/topics/${name}/table/k`, 1)),
+    path: (name) => `/topics/${name}/table`,
+    open: () => press("Change k").then(() => dialog.getByLabel(/^Value/).fill("2")),
+    state: (name) => read(`/topics/${name}/table/k`, ({ value }) => value),
+    change: (name) => api("PUT", `/topics/${name}/table/k`, 3),
+    remove: (name) => api("DELETE", `/topics/${name}/table/k`),
+  };
+  const rebalancing = () => read(`${CLUSTER}/rebalance`, (each) => each.is_in_progress);
+  const settle = () => drain("DELETE").then(() => api("DELETE", `${CLUSTER}/rebalance`)).then(() => until("the end of all moves", async () => !(await rebalancing())));
+  /** A topic whose new replica the throttle keeps from catching up. */
+  const large = async (name) => {
+    await settle();
+    await createOn(name, [one]);
+    for (let count = 0; count < 4; count += 1) await api("POST", `/topics/${name}/records`, "x".repeat(900_000));
+  };
+
   const connectors = new Map();
   connectWorker(connectPort, connectors);
   await produce("consumed");
@@ -167,15 +193,39 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       state: topicState,
       change: createTopic,
     },
-    "Delete topic": { ...ofTopic, open: (name) => press("Delete topic").then(() => dialog.getByLabel(/^Type the topic name/).fill(name)), change: recreate },
-    "Add partitions": { ...ofTopic, open: () => press("Add partitions").then(() => dialog.getByLabel(/^New number/).fill("3")), change: (name) => api("PATCH", topic(name), { partitions_count: 2 }) },
-    "Delete records": { ...ofTopic, create: produce, open: () => press("Delete records"), change: (name) => recreate(name).then(() => produce(name)) },
+    "Delete topic": {
+      ...ofTopic,
+      open: (name) => press("Delete topic").then(() => dialog.getByLabel(/^Type the topic name/).fill(name)),
+      change: recreate,
+      offline: asItIs,
+      announces: { healthy: /1 partition with 0 records/, offline: /2 partitions with up to 1 record, and an unknown number/, restricted: /Readers that you may not describe/ },
+    },
+    "Add partitions": {
+      ...ofTopic,
+      open: () => press("Add partitions").then(() => dialog.getByLabel(/^New number/).fill("3")),
+      change: (name) => api("PATCH", topic(name), { partitions_count: 2 }),
+      offline: asItIs,
+      announces: { healthy: /from 1 to 3 partitions/, offline: /from 2 to 3 partitions/ },
+      result: (name) => read(topic(name), (each) => each.partitions_count === 3),
+    },
+    "Delete records": {
+      ...ofTopic,
+      create: produce,
+      open: () => press("Delete records"),
+      change: (name) => recreate(name).then(() => produce(name)),
+      offline: asItIs,
+      announces: { healthy: /deletes 1 record/ },
+      result: async (name) => (await topicState(name))[1][0][2] === "1",
+    },
     "Topic setting": {
       ...ofTopic,
       path: (name) => `/topics/${name}/config`,
       open: () => edit("retention.ms", "7").then(() => dialog.getByText("can delete existing records").waitFor()),
       state: (name) => read(`${topic(name)}/configs/retention.ms`, ({ value }) => value),
       change: (name) => setting(`${topic(name)}/`, "retention.ms", "86400000"),
+      offline: asItIs,
+      announces: { healthy: /from 604800000 \(7 d\) to 7\./, offline: /unknown number of records/ },
+      result: (name) => read(`${topic(name)}/configs/retention.ms`, ({ value }) => value === "7"),
     },
     "Import topics": {
       ...ofTopic,
@@ -186,17 +236,16 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       },
       change: (name) => api("PATCH", topic(name), { partitions_count: 2 }),
     },
-    "Table key": {
-      create: (name) => createTopic(name, { configs: [{ name: "cleanup.policy", value: "compact" }] }).then(() => api("PUT", `/topics/${name}/table/k`, 1)),
-      path: (name) => `/topics/${name}/table`,
-      open: () => press("Change k").then(() => dialog.getByLabel(/^Value/).fill("2")),
-      state: (name) => read(`/topics/${name}/table/k`, ({ value }) => value),
-      change: (name) => api("PUT", `/topics/${name}/table/k`, 3),
-      remove: (name) => api("DELETE", `/topics/${name}/table/k`),
-    },
+    "Table key": ofTableKey,
+    "Delete table key": { ...ofTableKey, open: () => press("Change k").then(() => dialog.getByLabel(/^Delete this key/).check()), change: undefined, remove: undefined },
     "Pause queue": { ...ofQueue, open: () => press("Pause"), state: (name) => read(queue(name), ({ paused }) => paused), change: (name) => api("PUT", queue(name), { configs: { "share.paused": true } }) },
     "Redrive queue": { ...ofQueue, open: () => press("Redrive"), state: (name) => read(queue(name), ({ ready }) => ready) },
-    "Delete group": { ...ofGroup, open: () => press("Delete") },
+    "Delete group": {
+      ...ofGroup,
+      open: () => press("Delete"),
+      announces: { healthy: /in 1 partition of consumed/, offline: /in 1 partition of t/, restricted: /topics that you may not describe/ },
+      result: async (name) => (await ofGroup.state(name)) === 404,
+    },
     "Reset offsets": { ...ofGroup, open: () => press("Reset offsets") },
     "Abort transaction": { create: begin, path: () => "/transactions", open: (name) => press(`Abort ${name}`), state: (name) => read(`${CLUSTER}/transactions/${name}`, (each) => [each.state, each.producer_epoch]), change: (name) => end(name).then(() => begin(name)), remove: end },
     "Delete schemas": { ...ofSubject, open: () => press("Delete"), change: (name) => register(name, { name: "a", type: "int", default: 0 }), remove: (name) => api("DELETE", `/subjects/${name}`) },
@@ -298,6 +347,25 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       open: () => press("Drain"),
       state: () => read("/ui/v1/nodes", ({ brokers }) => brokers[other].state),
       change: () => drain("POST"),
+      announces: { healthy: /take over the leadership of \d+ partition/ },
+    },
+    "Start rebalance": {
+      create: large,
+      path: () => "/reassign",
+      isCached: true,
+      open: async () => {
+        await page.getByLabel("Raise replicas to").fill("2");
+        await page.getByLabel(/^Throttle per broker/).fill("0.001");
+        await press("Plan rebalance");
+      },
+      state: rebalancing,
+    },
+    "Cancel rebalance": {
+      create: (name) => large(name).then(() => api("POST", `${CLUSTER}/rebalance`, { replication_factor: 2, throttle_bytes_per_second: 1000 })),
+      path: () => "/reassign",
+      isCached: true,
+      open: () => press("Cancel all moves"),
+      state: rebalancing,
     },
   };
 }

@@ -1,13 +1,14 @@
 // Opens every confirmation dialog, and changes its target, deletes it or navigates away while the dialog is open. Then
 // exports the topic given with --export into TOPIC-copy, and produces each record of the topic given with --again again.
-//   node dev/dialogs.mjs --url URL --kafka HOST:PORT --connect-port PORT --hanging URL [--export TOPIC --again TOPIC] [--only words]
+//   node dev/dialogs.mjs --url URL --kafka HOST:PORT --connect-port PORT --hanging URL --spare URL [--export TOPIC --again TOPIC] [--only words]
 // Needs kcat and a disposable cluster: two brokers, an authorizer with ANONYMOUS as a super user, and
 // taffrail.gateway.connect-url=http://127.0.0.1:PORT, where this script acts as the worker.
-// --hanging is the server of HangingProducers.java. Prints ✓ or ✕ for each check.
+// --hanging is the server of HangingProducers.java, and --spare that of DialogsPageTest.java. Prints ✓ or ✕ for each check.
 import { readFileSync } from "node:fs";
 import { chromium } from "playwright-core";
-import { confirmations, until } from "./confirmations.mjs";
+import { apiOf, confirmations, until } from "./confirmations.mjs";
 import { check, DESKTOP, option } from "./scenarios.mjs";
+import { stateChecks } from "./states.mjs";
 
 const WAIT_MS = 20_000;
 const url = option("url", "http://localhost:8080");
@@ -32,8 +33,10 @@ async function show(entry, name) {
 }
 
 let count = 0;
+const newName = () => `t${Date.now().toString(36)}-${(count += 1)}x`;
+
 async function created(entry) {
-  const name = `t${Date.now().toString(36)}-${(count += 1)}x`;
+  const name = newName();
   await entry.create(name);
   return name;
 }
@@ -47,6 +50,8 @@ async function opened(entry, name) {
 /** Presses the dialog's button if there still is one. The page may close the dialog at any moment. */
 const confirm = () => page.evaluate(() => document.querySelector("[role=dialog] [data-action]")?.click());
 const state = async (entry, name) => JSON.stringify(await entry.state(name));
+
+const announcement = async () => (await dialog.innerText()).replace(/\s+/g, " ");
 
 async function interferes(entry, interfere) {
   const name = await created(entry);
@@ -84,12 +89,16 @@ async function navigates(entry, otherName) {
   await page.goForward();
   await opened(entry, name);
   check(writes.length === 0 && (await state(entry, name)) === before, `navigation sent ${writes}`);
+  const text = await announcement();
+  check(entry.announces?.healthy.test(text) ?? true, `${text} does not match ${entry.announces?.healthy}`);
   await confirm();
-  await until("the confirmed change", async () => (await state(entry, name)) !== before);
+  await until("the confirmed change", async () => (await state(entry, name)) !== before && ((await entry.result?.(name)) ?? true));
 }
 
 const CHECKS = {};
-for (const [title, entry] of Object.entries(await confirmations({ page, url, kafka: option("kafka"), hanging: option("hanging"), connectPort: Number(option("connect-port")) }))) {
+const entries = await confirmations({ page, url, kafka: option("kafka"), hanging: option("hanging"), connectPort: Number(option("connect-port")) });
+const STATE_CHECKS = stateChecks({ page, url, spare: option("spare"), entries, api: apiOf(url), tools: { created, newName, show, state, confirm, announcement, waitMs: WAIT_MS } });
+for (const [title, entry] of Object.entries(entries)) {
   let changed;
   if (entry.change !== undefined) CHECKS[`${title}: does not apply to a changed target`] = async () => (changed = await interferes(entry, entry.change));
   CHECKS[`${title}: closes on navigation, and applies to an unchanged target`] = () => navigates(entry, changed);
@@ -136,7 +145,7 @@ const RECORD_CHECKS = exported === undefined ? {} : {
   },
 };
 
-for (const [title, run] of Object.entries({ ...RECORD_CHECKS, ...CHECKS }).filter(([each]) => new RegExp(option("only", "")).test(each))) {
+for (const [title, run] of Object.entries({ ...RECORD_CHECKS, ...CHECKS, ...STATE_CHECKS }).filter(([each]) => new RegExp(option("only", "")).test(each))) {
   const beganMs = performance.now();
   try {
     await run();

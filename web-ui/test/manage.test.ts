@@ -4,9 +4,9 @@ import { asCurl } from "../src/api/admin";
 import type { BrokerSetting } from "../src/api/brokerSettings";
 import { importTopics } from "../src/api/topicFiles";
 import { grouped } from "../src/format/numbers";
-import { commonValue, defaultOf, differingValues, isShown, overrideOf, settingRows, valueOfAll, valueWithout, withOwnValue } from "../src/pages/settings/settingRows";
+import { commonValue, defaultOf, differingValues, isShown, overrideOf, settingRows, valueOfAll } from "../src/pages/settings/settingRows";
 import { firstKept } from "../src/pages/topic/PurgeTopic";
-import { inWords, mayDeleteRecords } from "../src/pages/topic/settingWords";
+import { inWords } from "../src/pages/topic/settingWords";
 import { readSettings, writeSettings } from "../src/pages/topics/settingLines";
 
 describe("settings in a text", () => {
@@ -25,13 +25,6 @@ describe("what stays on local disks", () => {
   it.each([["local.retention.ms", "the value of retention.ms"], ["log.local.retention.bytes", "the value of log.retention.bytes"], ["retention.ms", "unlimited"]])("%s=-2 is %s", (name, words) =>
     expect(inWords(name, "-2")).toBe(words),
   );
-});
-
-describe("a setting change", () => {
-  it.each([
-    ["retention.ms", "604800000", "7", true], ["retention.bytes", "-1", "100", true], ["log.retention.hours", "168", "1", true], ["cleanup.policy", "compact", "delete", true],
-    ["retention.ms", "7", "604800000", false], ["retention.ms", "7", "-1", false], ["local.retention.ms", "100", "7", false], ["segment.ms", "100", "7", false],
-  ])("of %s from %s to %s can delete records: %s", (name, before, after, deletes) => expect(mayDeleteRecords(name, before, after)).toBe(deletes));
 });
 
 describe("the largest number", () => {
@@ -56,9 +49,9 @@ describe("a file", () => {
 });
 
 describe("the settings of brokers", () => {
-  const synonym = (value: string, source: string) => ({ name: "n", value, source });
+  const synonym = (name: string, value: string, source: string) => ({ name, value, source });
   const setting = (name: string, broker_id: number, ...values: [value: string, source: string][]): BrokerSetting => ({
-    name, broker_id, value: values[0]![0], source: values[0]![1], synonyms: values.map(([value, source]) => synonym(value, source)),
+    name, broker_id, value: values[0]![0], source: values[0]![1], synonyms: values.map(([value, source]) => synonym(name, value, source)),
     is_default: values[0]![1] === "DEFAULT_CONFIG", is_read_only: false, is_sensitive: false, type: "INT", documentation: `about ${name}`, has_effect: name !== "unneeded",
   });
   const standard: [string, string] = ["1", "DEFAULT_CONFIG"];
@@ -74,12 +67,11 @@ describe("the settings of brokers", () => {
     expect(commonValue(rows[0]!)).toBeUndefined();
     expect(differingValues(rows[0]!)).toBe("5 on broker 1, 3 on broker 2");
     expect([valueOfAll(rows[0]!), valueOfAll(rows[1]!)]).toEqual(["3", "1"]);
-    expect(withOwnValue(rows[0]!).map((each) => each.broker_id)).toEqual([1]);
   });
 
-  it("tell what holds after a reset", () => {
+  it("have a default and overrides", () => {
     const { about } = rows[0]!;
-    expect([valueWithout(about, "1"), valueWithout(about, undefined), defaultOf(about)]).toEqual(["3", "1", "1"]);
+    expect(defaultOf(about)).toBe("1");
     expect([overrideOf(about, "1"), overrideOf(about, undefined), overrideOf(rows[1]!.about, "1")].map((value) => value !== null)).toEqual([true, true, false]);
   });
 

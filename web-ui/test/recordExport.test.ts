@@ -52,6 +52,13 @@ describe("an export", () => {
     expect(all.map(({ unread }) => unread)).toEqual([undefined, { partitions: [0], offsets: 2 }]);
   });
 
+  it("takes a range as complete unless a partition stops at its stable end", async () => {
+    const page = () => Promise.resolve({ records: [], next: "t:0=3,1=3" });
+    const unread = [];
+    for await (const portion of readOn(page, "earliest", new Map([[0, 5n], [1, 5n]]), () => Promise.resolve("t:0=5,1=3"))) unread.push(portion.unread);
+    expect(unread).toEqual([undefined, { partitions: [1], offsets: 2 }]);
+  });
+
   it("goes on behind a page of which a filter left nothing", async () => {
     const pages = [{ records: [], next: "t:0=3" }, { records: [record(0, 4)], next: "t:0=5" }];
     const read = [];

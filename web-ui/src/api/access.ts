@@ -95,5 +95,5 @@ export const createKey = (clusterId: string, user: string, label: string, expire
 export const deleteKey = (clusterId: string, id: string): Change => ({ method: "DELETE", path: within(clusterId, "api-keys", id), isPlanned: true });
 
 /** Whether a user may do that, and why. */
-export const verdictOn = (user: string, operation: Operation, type: ResourceType, name: string): Promise<Verdict> =>
-  getJson<Verdict>(`/ui/v1/access?${new URLSearchParams({ user, operation, type, name }).toString()}`);
+export const verdictOn = (user: string, operation: Operation, type: ResourceType, name: string, host = "127.0.0.1"): Promise<Verdict> =>
+  getJson<Verdict>(`/ui/v1/access?${new URLSearchParams({ user, operation, type, name, host }).toString()}`);

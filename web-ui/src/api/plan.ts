@@ -3,8 +3,16 @@ import type { Change } from "./admin";
 import { getJson, send } from "./http";
 import type { Problem } from "./types";
 
+export interface Effect {
+  text: string;
+  /** Whether records or offsets are deleted, or can be. */
+  is_loss: boolean;
+}
+
 export interface Planned {
   plan_id: string;
+  /** Absent where the dry run has a response of its own. */
+  effects?: Effect[];
 }
 
 export interface Plan<Target = Record<string, unknown>> extends Planned {

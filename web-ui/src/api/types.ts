@@ -15,7 +15,7 @@ export interface Health {
   details?: HealthProblem[];
 }
 
-export type ProblemPage = "broker" | "brokers" | "topic" | "topics" | "group" | "groups" | "topology" | "events" | "connectors";
+export type ProblemPage = "broker" | "brokers" | "topic" | "topics" | "group" | "groups" | "queues" | "topology" | "events" | "connectors";
 
 /** Something that is wrong; a note may be left as it is. */
 export interface HealthProblem {
@@ -84,6 +84,8 @@ export interface Overview {
   events: ClusterEvent[];
   /** Listeners that other machines can reach without a password. */
   openListeners: string[];
+  /** Null if alerts are not published. */
+  alertTopic?: Maybe<string>;
 }
 
 export interface ControllerNode {
@@ -251,8 +253,10 @@ export interface GroupDetail {
   writtenPerS?: Maybe<number>;
   /** False if the gateway does not track the group over time, so that `standing` and the rates are unknown. */
   measured?: boolean;
-  /** False if `partitions` omits one that is unavailable. */
+  /** False if a partition is unavailable. Its `end` and `records` are null. */
   complete?: boolean;
+  /** Whether `partitions` omits topics that the user may not describe. */
+  hasHiddenTopics?: boolean;
 }
 
 /** A partition of an open transaction. */

@@ -16,6 +16,7 @@ import styles from "./Shell.module.css";
 import { StaleData } from "./StaleData";
 import { chooseTheme, THEMES, useTheme } from "./theme";
 import { useShortcuts } from "./useShortcuts";
+import { ZONE } from "../format/times";
 
 export type ToPath = Extract<keyof RegisteredRouter["routesByPath"], "/" | "/topics" | "/schemas" | "/groups" | "/queues" | "/transactions" | "/connectors" | "/webhooks" | "/brokers" | "/events" | "/playground" | "/follow" | "/sql" | "/topology" | "/reassign" | "/settings" | "/security">;
 
@@ -89,6 +90,7 @@ export function Shell() {
         <div className={styles.foot}>
           <WhoIsIt session={session} />
           <ThemeChoice />
+          <p>Times are in {ZONE}</p>
           <p>
             <a href={`${prefix}/swagger-ui.html`}>API</a>
             {seesCluster && <a href={`${prefix}/actuator/prometheus`}>Metrics</a>}

@@ -1,5 +1,5 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
-import { type ReactNode, useEffect, useId, useRef } from "react";
+import { type ReactNode, useEffect, useId } from "react";
 import { asCurl, carryOut, type Change } from "../api/admin";
 import { gatewayAddress } from "../api/gateway";
 import { applying, dryRun, type Plan, PLAN_CHANGED, type Planned, targetChanged } from "../api/plan";
@@ -11,6 +11,7 @@ import { Dialog, useClosedByNavigation } from "./Dialog";
 import styles from "./Dialog.module.css";
 import { Loading, ProblemNote } from "./Panel";
 import { failureOf } from "./Pending";
+import { Effects } from "./Effects";
 
 /** Given directly, or computed from the plan, which is undefined until the dry run returns. */
 type FromPlan<P, T> = T | ((plan: P | undefined) => T);
@@ -28,8 +29,8 @@ interface ConfirmProps<P extends Planned> {
   isConfirmed?: boolean;
   /** The equivalent `taffrail` command, if there is one. */
   command?: FromPlan<P, ShellCommand>;
-  /** What will happen. */
-  children: FromPlan<P, ReactNode>;
+  /** The fields and explanations. What the request will change comes from its plan. */
+  children?: FromPlan<P, ReactNode>;
   action: FromPlan<P, string>;
   isDanger?: boolean;
   wide?: boolean;
@@ -46,7 +47,7 @@ function usePlan<P extends Planned>(change: Change | null) {
   const options = { queryKey: ["plan", useId(), request], queryFn: () => dryRun<P>(change!), staleTime: Number.POSITIVE_INFINITY, gcTime: 0, retry: false };
   const isSettled = useSettled(request) === request;
   const query = useQuery({ ...options, enabled: change?.isPlanned === true && isSettled });
-  return { request, plan: query.data, problem: failureOf(query), whenReady: () => cache.fetchQuery(options), refresh: () => void cache.resetQueries({ queryKey: options.queryKey }) };
+  return { request, plan: query.data, problem: failureOf(query), refresh: () => void cache.resetQueries({ queryKey: options.queryKey }) };
 }
 
 /**
@@ -55,26 +56,14 @@ function usePlan<P extends Planned>(change: Change | null) {
  */
 export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
   const { title, onClose, change, apply, mismatch, isConfirmed = true, command, children, action, isDanger = false, wide = false, isSecret = false, onDone } = props;
-  const { request, plan, problem: rejection, whenReady, refresh } = usePlan<P>(change);
+  const { request, plan, problem: rejection, refresh } = usePlan<P>(change);
   const hasLeft = useClosedByNavigation(onClose);
-  const isOpen = useRef(true);
-  useEffect(() => {
-    isOpen.current = true;
-    return () => void (isOpen.current = false);
-  }, []);
-
   const requestFor = (planned: P): Change | null => {
     const chosen = apply === undefined ? change : apply(planned);
     return chosen === null ? null : applying(chosen, planned);
   };
   const sending = useAction(async () => {
-    let sent = change;
-    if (change?.isPlanned === true) {
-      const planned = plan ?? (await whenReady());
-      // The user cancelled while the dry run was in progress, or the dialog now shows the mismatch.
-      if (!isOpen.current || mismatch?.(planned) != null) return;
-      sent = requestFor(planned);
-    }
+    const sent = plan === undefined ? change : requestFor(plan);
     if (sent === null) return;
     const response = await carryOut(sent);
     if (hasLeft()) return;
@@ -87,7 +76,8 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
   const difference = plan === undefined ? null : (mismatch?.(plan) ?? null);
   const problem = difference === null ? (rejection ?? sending.problem) : targetChanged(difference);
   const isOutdated = rejection !== null || sending.problem?.error_code === PLAN_CHANGED;
-  const shown = plan === undefined ? (apply === undefined ? change : null) : requestFor(plan);
+  // Nothing can be confirmed before its plan is displayed.
+  const shown = plan === undefined ? (change?.isPlanned === true ? null : change) : requestFor(plan);
   const isBlocked = shown === null || !isConfirmed || isOutdated || difference !== null;
   const from = <T,>(given: FromPlan<P, T>): T => (typeof given === "function" ? (given as (plan: P | undefined) => T)(plan) : given);
   return (
@@ -99,14 +89,15 @@ export function Confirm<P extends Planned = Plan>(props: ConfirmProps<P>) {
       footer={
         <>
           <Button onClick={onClose}>Cancel</Button>
-          <Button data-action data-planned={change?.isPlanned !== true || plan !== undefined} look={isDanger ? "danger" : "primary"} disabled={isBlocked || isRunning} onClick={() => sending.run()}>
+          <Button data-action data-planned={change?.isPlanned !== true || plan !== undefined} look={isDanger || plan?.effects?.some((effect) => effect.is_loss) === true ? "danger" : "primary"} disabled={isBlocked || isRunning} onClick={() => sending.run()}>
             {isRunning ? "Sending …" : from(action)}
           </Button>
         </>
       }
     >
       {from(children)}
-      {apply !== undefined && change !== null && plan === undefined && problem === null && <Loading rows={3} />}
+      {plan?.effects !== undefined && <Effects effects={plan.effects} />}
+      {change?.isPlanned === true && plan === undefined && problem === null && <Loading rows={3} />}
       {problem !== null && <ProblemNote problem={problem} />}
       {isOutdated && (
         <p>

@@ -68,3 +68,13 @@ export const recordTime = (timestamp: string, format: (timeMs: number) => string
 export function dateTime(timeMs: number): string {
   return `${day(timeMs)} ${clockMs(timeMs)}`;
 }
+
+/** The browser's time zone, with its offset at that time: "Asia/Tokyo, UTC+09:00". */
+export function zone(timeMs: number): string {
+  const minutes = -new Date(timeMs).getTimezoneOffset();
+  const name = Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const offset = `UTC${minutes < 0 ? "-" : "+"}${two(Math.floor(Math.abs(minutes) / 60))}:${two(Math.abs(minutes) % 60)}`;
+  return name === "UTC" ? name : `${name}, ${offset}`;
+}
+
+export const ZONE = zone(Date.now());

@@ -1,7 +1,7 @@
 import { type FormEvent, useState } from "react";
 import { Refused } from "../api/http";
 import { Button, Field } from "../design/Controls";
-import { openIdAddress, type Session, signIn, signInWord } from "./session";
+import { linkedAddress, rememberAddress, openIdAddress, type Session, signIn, signInWord } from "./session";
 import styles from "./SignIn.module.css";
 
 const UNAUTHORIZED = 401;
@@ -22,7 +22,7 @@ export function SignIn({ session }: { session: Session }) {
     try {
       await signIn(String(form.get("username")), String(form.get("password")));
       // All that the page knows is of the time before.
-      location.replace(location.pathname);
+      location.replace(linkedAddress());
     } catch (failure) {
       setProblem(reason(failure));
       setSending(false);
@@ -47,7 +47,7 @@ export function SignIn({ session }: { session: Session }) {
           {isSending ? "Signing in …" : "Sign in"}
         </Button>
         {session.hasOpenId && (
-          <a href={openIdAddress()} className={styles.other}>
+          <a href={openIdAddress()} onClick={rememberAddress} className={styles.other}>
             Sign in with your organization
           </a>
         )}

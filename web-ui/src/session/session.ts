@@ -4,7 +4,7 @@ import { getJson, problemOf, Refused, send } from "../api/http";
 import type { Maybe } from "../api/types";
 
 /** What can be done with a resource, under Kafka's names. */
-export const OPERATIONS = ["ALL", "READ", "WRITE", "CREATE", "DELETE", "ALTER", "DESCRIBE", "CLUSTER_ACTION", "DESCRIBE_CONFIGS", "ALTER_CONFIGS", "IDEMPOTENT_WRITE"] as const;
+export const OPERATIONS = ["ALL", "READ", "WRITE", "CREATE", "DELETE", "ALTER", "DESCRIBE", "CLUSTER_ACTION", "DESCRIBE_CONFIGS", "ALTER_CONFIGS", "IDEMPOTENT_WRITE", "CREATE_TOKENS", "DESCRIBE_TOKENS"] as const;
 export type Operation = (typeof OPERATIONS)[number];
 
 export interface Session {
@@ -19,6 +19,8 @@ export interface Session {
   clusterId: Maybe<string>;
   /** Whether the gateway knows workers of Kafka Connect; an older gateway does not say. */
   hasConnect?: boolean;
+  /** Whether ACLs apply to the user, so that lists may omit resources. */
+  isRestricted?: boolean;
 }
 
 /** A user who shows nothing, where that is enough. */
@@ -29,6 +31,25 @@ const OPEN: Session = { isAsked: false, hasOpenId: false, user: null, onCluster:
 
 /** Why a user was sent to sign in: `refused` by the provider, or `now`. The router drops it from the address. */
 export const signInWord = new URLSearchParams(location.search).get("sign-in");
+
+/** The address that the user opened, without the request to sign in. */
+export function linkedAddress(): string {
+  const search = new URLSearchParams(location.search);
+  if (!search.has("sign-in")) return location.pathname + location.search;
+  search.delete("sign-in");
+  return location.pathname + (search.size === 0 ? "" : `?${search}`);
+}
+
+const RETURN_KEY = "taffrail.returnTo";
+
+/** The identity provider sends the browser back to the first page. */
+export const rememberAddress = (): void => sessionStorage.setItem(RETURN_KEY, linkedAddress());
+
+export function returnToRememberedAddress(): void {
+  const address = sessionStorage.getItem(RETURN_KEY);
+  sessionStorage.removeItem(RETURN_KEY);
+  if (address !== null && address !== linkedAddress()) location.replace(address);
+}
 
 const PATH = "/ui/v1/session";
 export const SESSION_KEY = ["session"];

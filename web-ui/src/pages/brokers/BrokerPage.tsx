@@ -125,7 +125,7 @@ export function BrokerPage() {
         </Panel>
         <BrokerPartitions id={id} />
       </div>
-      {asked !== null && <DrainDialog id={id} broker={broker} shallDrain={asked === "drain"} onClose={() => setAsked(null)} />}
+      {asked !== null && <DrainDialog id={id} shallDrain={asked === "drain"} onClose={() => setAsked(null)} />}
     </>
   );
 }
@@ -145,7 +145,7 @@ function Peers({ self, brokers }: { self: string; brokers: Record<string, Broker
   );
 }
 
-function DrainDialog({ id, broker, shallDrain, onClose }: { id: string; broker: BrokerNode; shallDrain: boolean; onClose: () => void }) {
+function DrainDialog({ id, shallDrain, onClose }: { id: string; shallDrain: boolean; onClose: () => void }) {
   const clusterId = useClusterId();
   return (
     <Confirm
@@ -153,15 +153,6 @@ function DrainDialog({ id, broker, shallDrain, onClose }: { id: string; broker: 
       onClose={onClose}
       action={shallDrain ? "Drain" : "End drain"}
       change={clusterId === undefined ? null : drainBroker(clusterId, id, shallDrain)}
-    >
-      {shallDrain ? (
-        <p>
-          Other in-sync replicas take over leadership of its {plural(broker.leaders, "partition")}. Each partition pauses for a few milliseconds. The broker keeps its{" "}
-          {plural(broker.replicas, "replica")} up to date. It does not become leader until the drain ends, even after a restart. Partitions without another in-sync replica keep their leader.
-        </p>
-      ) : (
-        <p>The broker can become leader again. Leadership moves back gradually, or immediately if you use “Rebalance leaders”.</p>
-      )}
-    </Confirm>
+    />
   );
 }

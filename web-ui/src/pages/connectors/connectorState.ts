@@ -1,5 +1,4 @@
 import type { ConnectCluster, Connector, ConnectorChange } from "../../api/connectors";
-import type { HealthProblem } from "../../api/types";
 import type { Signal } from "../../design/Status";
 import { type ShellCommand, taffrail } from "../../format/shell";
 
@@ -45,16 +44,3 @@ const WORDS: Record<ConnectorChange, string> = { PAUSE: "pause", RESUME: "resume
 
 /** The same change for the command line. */
 export const changeCommand = ({ address }: Pick<ConnectCluster, "address">, connector: string, change: ConnectorChange): ShellCommand => taffrail(`connector ${WORDS[change]}`, [connector], { "--connect": address });
-
-const connectProblem = (what: string, effect: string, advice: string, name: string): HealthProblem => ({ level: "warn", what, sinceMs: null, effect, advice, page: "connectors", name });
-
-/** For the overview: each connector with a failure, and each Connect cluster whose connectors are unknown. */
-export const connectorProblems = (clusters: ConnectCluster[]): HealthProblem[] =>
-  clusters.flatMap(({ id, address, problem, connectors }) =>
-    problem != null
-      ? [connectProblem(`Kafka Connect at ${address} is unavailable`, "The state of its connectors is unknown.", problem, `${id}/`)]
-      : connectors.flatMap((connector) => {
-          const [first] = failuresOf(connector);
-          return first === undefined ? [] : [connectProblem(`Connector ${connector.name} has failed`, `${first.part}: ${first.reason}`, "Fix the cause, and then restart the connector's failed tasks.", `${id}/${connector.name}`)];
-        }),
-  );

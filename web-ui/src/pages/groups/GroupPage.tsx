@@ -39,8 +39,9 @@ export function longestLag({ partitions, complete }: Pick<GroupDetail, "partitio
 
 /** For a group without a reported problem. */
 function standingWords(group: GroupDetail): string {
-  if (group.measured === false) return `The group's progress is not measured. The gateway tracks the first ${grouped(MEASURED_GROUPS_MAX)} groups by name; a new group appears within seconds.`;
+  if (group.hasHiddenTopics === true) return "The group also reads topics that you may not describe, so its lag is unknown.";
   if (group.complete === false) return "The lag is unknown, because a partition is unavailable.";
+  if (group.measured === false) return `The group's progress is not measured. The gateway tracks the first ${grouped(MEASURED_GROUPS_MAX)} groups by name; a new group appears within seconds.`;
   if (Object.keys(group.members).length > 0) return longestLag(group) === null ? "The lag is not known yet." : "The group is keeping up with its producers.";
   return totalLag(group) === 0n ? "The group has no consumers and no lag." : "The group has no consumers.";
 }
@@ -91,8 +92,8 @@ function Group({ name, about }: { name: string; about: GroupDetail }) {
           <ProblemList problems={[about.standing]} isLinked={false} />
         )}
         <Facts>
-          <Fact name="Lag (time)">{seconds(longestLag(about))}</Fact>
-          <Fact name="Lag">{about.complete === false ? "unknown" : plural(String(totalLag(about)), "record")}</Fact>
+          <Fact name="Lag (time)">{seconds(longestLag({ ...about, complete: about.complete !== false && about.hasHiddenTopics !== true }))}</Fact>
+          <Fact name="Lag">{about.complete === false || about.hasHiddenTopics === true ? "unknown" : plural(String(totalLag(about)), "record")}</Fact>
           <Fact name="Trend" title="in the last 5 minutes">
             {trend(values("lag_records"), series.data?.stepMs ?? 1000)}
           </Fact>
@@ -103,7 +104,7 @@ function Group({ name, about }: { name: string; about: GroupDetail }) {
             {about.writtenPerS == null ? "not measured" : perSecond(about.writtenPerS)}
           </Fact>
           <Fact name="Members">{members}</Fact>
-          <Fact name="Partitions">{about.partitions.length}</Fact>
+          <Fact name="Partitions">{about.hasHiddenTopics === true ? "unknown" : about.partitions.length}</Fact>
           {about.epoch != null && <Fact name="Epoch">{about.epoch}</Fact>}
         </Facts>
         <div className={styles.charts}>
@@ -130,9 +131,7 @@ function Group({ name, about }: { name: string; about: GroupDetail }) {
           change={clusterId === undefined ? null : deleteGroup(clusterId, name)}
           command={taffrail("group delete", [name])}
           onDone={() => void navigate({ to: "/groups" })}
-        >
-          <p>This deletes the committed offsets of {plural(about.partitions.filter(({ committed }) => committed != null).length, "partition")}. If consumers use this group ID again, auto.offset.reset determines where they start.</p>
-        </Confirm>
+        />
       )}
     </>
   );

@@ -51,12 +51,12 @@ export function GroupPositions({ group }: { group: GroupDetail }) {
     },
     { key: "committed", title: "Committed", width: "minmax(120px, 1fr)", numeric: true, cell: (row) => (row.committed == null ? <Tag>none</Tag> : grouped(row.committed)) },
     { key: "end", title: "End offset", width: "minmax(120px, 1fr)", numeric: true, cell: (row) => <span className="soft">{grouped(row.end)}</span> },
-    { key: "records", title: "Lag (records)", width: "minmax(112px, 1fr)", numeric: true, sortable: true, cell: (row) => grouped(row.records) },
+    { key: "records", title: "Lag (records)", width: "minmax(112px, 1fr)", numeric: true, sortable: true, cell: (row) => (row.records == null ? <Tag tone="warn">unavailable</Tag> : grouped(row.records)) },
     { key: "seconds", title: "Lag (time)", width: "106px", numeric: true, sortable: true, cell: (row) => seconds(row.seconds) },
     { key: "member", title: "Consumer", width: "minmax(120px, 1fr)", cell: (row) => <Reader row={row} group={group} nowMs={nowMs} /> },
   ];
   return (
-    <Panel title="Partitions" note={`${plural(rows.length, "partition")}`} flush>
+    <Panel title="Partitions" note={group.hasHiddenTopics === true ? "some are hidden from you" : plural(rows.length, "partition")} flush>
       <Table
         label={`Partitions of group ${group.group}`}
         columns={columns}
@@ -65,7 +65,7 @@ export function GroupPositions({ group }: { group: GroupDetail }) {
         sort={sort}
         onSort={setSort}
         {...(rows.length > VIRTUAL_FROM ? { height: 520 } : {})}
-        empty={<Empty title="No committed offsets" />}
+        empty={<Empty title={group.hasHiddenTopics === true ? "You may not describe the topics of this group" : "No committed offsets"} />}
       />
     </Panel>
   );

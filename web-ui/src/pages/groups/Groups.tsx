@@ -1,7 +1,7 @@
 import { getRouteApi, Link } from "@tanstack/react-router";
 import type { GroupRow } from "../../api/types";
 import { Search } from "../../design/Controls";
-import { Empty, PageHead, Panel, ProblemNote } from "../../design/Panel";
+import { PageHead, Panel, ProblemNote } from "../../design/Panel";
 import { Status, Tag } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { grouped, plural } from "../../format/numbers";
@@ -10,6 +10,7 @@ import { usePagedRows } from "../../live/usePagedRows";
 import styles from "./Groups.module.css";
 import { GroupsNotMeasured, MEASURED_GROUPS_MAX } from "./GroupsNotMeasured";
 import { groupSignal, groupStateWords } from "./groupState";
+import { NoneVisible } from "../../design/NoneVisible";
 
 const route = getRouteApi("/groups");
 
@@ -33,7 +34,7 @@ const COLUMNS: Column<GroupRow>[] = [
     key: "topics",
     title: "Topics",
     width: "minmax(180px, 1.4fr)",
-    cell: (group) => <span title={group.topics.join(", ")}>{group.topics.length === 0 ? <span className="soft">{group.lagRecords == null ? "not measured" : "none"}</span> : group.topics.join(", ")}</span>,
+    cell: (group) => <span title={group.topics.join(", ")}>{group.topics.length === 0 ? <span className="soft">{group.lagRecords == null ? "not measured" : "none visible"}</span> : group.topics.join(", ")}</span>,
   },
   { key: "protocol", title: "Protocol", hint: "consumer: KIP-848; classic: the older protocol", width: "84px", cell: (group) => <Tag>{group.protocol.toLowerCase()}</Tag> },
   { key: "coordinator", title: "Coordinator", hint: "gateway that coordinates the group", width: "92px", numeric: true, cell: (group) => <span className="soft">{group.coordinator ?? "–"}</span> },
@@ -65,9 +66,9 @@ export function Groups() {
             onSort={(next) => go({ sort: next.key as typeof sort, order: next.order })}
             onRange={rows.onRange}
             empty={
-              <Empty title={q === "" ? "No consumer groups yet" : `No consumer group matches “${q}”`}>
+              <NoneVisible things="consumer groups" title={q === "" ? "No consumer groups yet" : `No consumer group matches “${q}”`}>
                 Start a consumer to create a group: <code>./taffrail consume TOPIC -g NAME</code>
-              </Empty>
+              </NoneVisible>
             }
           />
         </Panel>

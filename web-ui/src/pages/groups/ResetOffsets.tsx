@@ -6,7 +6,7 @@ import { Field, Select } from "../../design/Controls";
 import { type Column, Table } from "../../design/Table";
 import { grouped, plural, readInteger } from "../../format/numbers";
 import { taffrail } from "../../format/shell";
-import { readTime, TIME_EXAMPLES } from "../topic/typedTime";
+import { interpreted, readTime, TIME_EXAMPLES } from "../topic/typedTime";
 import styles from "./Groups.module.css";
 
 type Target = "earliest" | "latest" | "time" | "shift" | "offset" | "group";
@@ -76,7 +76,7 @@ export function ResetOffsets({ group, clusterId, onClose }: { group: GroupDetail
               <Select label="Reset to" value={target} options={TARGETS} onChange={(value) => { setTarget(value); setDetail(TARGETS.find((each) => each.value === value)?.example ?? ""); }} />
             </Field>
             {about.example !== "" && (
-              <Field label={about.hint} hint={to === null && detail.trim() !== "" ? `Invalid value. Example: ${about.example}` : undefined}>
+              <Field label={about.hint} hint={to === null && detail.trim() !== "" ? `Invalid value. Example: ${about.example}` : (interpreted(target === "time" ? to : null) ?? undefined)}>
                 <input value={detail} aria-invalid={to === null} onChange={(event) => setDetail(event.target.value)} spellCheck={false} />
               </Field>
             )}

@@ -1,24 +1,21 @@
-import { useQuery } from "@tanstack/react-query";
 import { getRouteApi, Link } from "@tanstack/react-router";
-import { CONNECTORS_KEY, readConnectors } from "../../api/connectors";
-import { type EventPage, type Health, type HealthProblem, type Nodes, type Overview as OverviewData, type Range, RANGES, type Series } from "../../api/types";
+import { type EventPage, type Health, type Nodes, type Overview as OverviewData, type Range, RANGES, type Series } from "../../api/types";
 import { Chart, newest } from "../../design/Chart";
 import { Segmented } from "../../design/Controls";
 import { Empty, Panel } from "../../design/Panel";
-import { Failure, Pending } from "../../design/Pending";
+import { Pending } from "../../design/Pending";
 import { Spark } from "../../design/Spark";
 import { Shape } from "../../design/Status";
 import { bytesPerSecond, count, grouped, perSecond, plural } from "../../format/numbers";
 import { seconds } from "../../format/times";
 import { useIsLost, useLive } from "../../live/useLive";
-import { useSession } from "../../session/session";
-import { connectorProblems } from "../connectors/connectorState";
 import { EventList } from "../events/EventList";
 import { GroupsNotMeasured, MEASURED_GROUPS_MAX } from "../groups/GroupsNotMeasured";
 import { NodeStrip } from "./NodeStrip";
 import styles from "./Overview.module.css";
 import { ProblemList } from "./ProblemList";
 import { WorstLags } from "./WorstLags";
+import { RecentAlerts } from "./RecentAlerts";
 
 const route = getRouteApi("/");
 const NAMES = "records_in,bytes_in,bytes_out,worst_lag_seconds";
@@ -33,12 +30,6 @@ function verdict({ level, problems, details }: Health): string {
   return `${level === "bad" ? "Critical" : "Needs attention"}${howMany === undefined ? "" : `: ${plural(howMany, "problem")}`}`;
 }
 
-const CONNECTORS_MS = 10_000;
-
-/** The gateway's health covers only the cluster, because Kafka Connect is queried on demand. */
-const withProblems = (health: Health, more: HealthProblem[]): Health =>
-  more.length === 0 ? health : { ...health, level: health.level === "ok" ? "warn" : health.level, details: [...(health.details ?? []), ...more] };
-
 export function Overview() {
   const { range = "15m" } = route.useSearch();
   const navigate = route.useNavigate();
@@ -47,12 +38,8 @@ export function Overview() {
   const series = useLive<Series>("series", { range, names: NAMES });
   const latest = useLive<EventPage>("events", EVENTS);
   const isLost = useIsLost();
-  const { hasConnect } = useSession();
-  const connectors = useQuery({ queryKey: CONNECTORS_KEY, queryFn: ({ signal }) => readConnectors(signal), refetchInterval: CONNECTORS_MS, enabled: hasConnect === true });
-
   if (overview.data === undefined) return <Pending of={overview} rows={12} />;
-  const { counts, rates, worstLags, events } = overview.data;
-  const health = withProblems(overview.data.health, connectorProblems(connectors.data ?? []));
+  const { health, counts, rates, worstLags, events, alertTopic } = overview.data;
   const values = (name: string) => series.data?.series[name] ?? [];
   const isEmpty = counts.topics === 0;
   const problems = health.details ?? [];
@@ -75,7 +62,6 @@ export function Overview() {
       </section>
 
       {problems.length > 0 && <ProblemList problems={problems} />}
-      {connectors.data === undefined && <Failure of={connectors} title="The connectors could not be loaded" />}
 
       {isEmpty && (
         <Panel>
@@ -89,7 +75,7 @@ export function Overview() {
         <Tile name="Records in" value={perSecond(rates.recordsInPerS)} values={values("records_in")} colour="var(--series-1)" />
         <Tile name="Bytes in" value={bytesPerSecond(rates.bytesInPerS)} values={values("bytes_in")} colour="var(--series-4)" />
         <Tile name="Bytes out" value={bytesPerSecond(rates.bytesOutPerS)} values={values("bytes_out")} colour="var(--series-2)" />
-        <Tile name="Highest consumer lag" value={seconds(newest(values("worst_lag_seconds")) ?? worstLags[0]?.seconds)} values={values("worst_lag_seconds")} colour="var(--series-3)" />
+        <Tile name="Highest consumer lag" value={seconds(highest([newest(values("worst_lag_seconds")), ...worstLags.map((lag) => lag.seconds)]))} values={values("worst_lag_seconds")} colour="var(--series-3)" />
       </div>
 
       <div className={styles.columns}>
@@ -121,11 +107,19 @@ export function Overview() {
 
       <NodeStrip overview={overview.data} nodes={nodes} />
 
+      {alertTopic != null && <RecentAlerts topic={alertTopic} />}
+
       <Panel title="Recent events" actions={<Link to="/events">All events</Link>} flush>
         <EventList events={latest.data?.items ?? events} linesMax={8} />
       </Panel>
     </div>
   );
+}
+
+/** The history leaves out abandoned groups, which the panel of the same name lists. */
+function highest(values: (number | null | undefined)[]): number | null {
+  const known = values.filter((value) => value != null);
+  return known.length === 0 ? null : Math.max(...known);
 }
 
 /** Joins the health sentences. */

@@ -19,7 +19,7 @@ export function ProblemList({ problems, isLinked = true }: { problems: HealthPro
   return (
     <ul className={styles.problems} aria-label="Problems">
       {problems.map((problem) => (
-        <li key={`${problem.page} ${problem.name} ${problem.advice}`} data-level={problem.level}>
+        <li key={`${problem.page} ${problem.name} ${problem.what} ${problem.advice}`} data-level={problem.level}>
           <Shape signal={problem.level === "note" ? "off" : problem.level} size={13} />
           <p>
             <b>{problem.what}</b>
@@ -43,11 +43,8 @@ function PageLink({ problem: { page, name } }: { problem: HealthProblem }) {
   if (page === "broker") return <Link to="/brokers/$broker" params={{ broker: about }}>Broker {about}</Link>;
   if (page === "group") return <Link to="/groups/$group" params={{ group: about }}>Group {about}</Link>;
   if (page === "topic") return <Link to="/topics/$topic/partitions" params={{ topic: about }}>Topic {about}</Link>;
-  if (page === "connectors") {
-    const slash = about.indexOf("/");
-    const connector = about.slice(slash + 1);
-    return <Link to="/connectors" search={connector === "" ? {} : { cluster: Number(about.slice(0, slash)), connector }}>Connectors</Link>;
-  }
+  if (page === "connectors") return <Link to="/connectors">Connectors</Link>;
+  if (page === "queues") return about.startsWith("webhook:") ? <Link to="/webhooks">Webhooks</Link> : <Link to="/queues">Queues</Link>;
   if (page === "groups") return <Link to="/groups" search={{ sort: "seconds", order: "desc" }}>All groups</Link>;
   if (page === "topics") return <Link to="/topics">All topics</Link>;
   if (page === "brokers") return <Link to="/brokers">All brokers</Link>;

@@ -1,14 +1,14 @@
 import { Link } from "@tanstack/react-router";
 import type { WorstLag } from "../../api/types";
-import { Empty } from "../../design/Panel";
 import { plural } from "../../format/numbers";
 import { seconds } from "../../format/times";
 import styles from "./Overview.module.css";
+import { NoneVisible } from "../../design/NoneVisible";
 
 const SHOWN_MAX = 5;
 
 export function WorstLags({ lags }: { lags: WorstLag[] }) {
-  if (lags.length === 0) return <Empty title="No consumer lag">Groups with the highest lag are listed here.</Empty>;
+  if (lags.length === 0) return <NoneVisible things="lagging groups" title="No consumer lag">Groups with the highest lag are listed here.</NoneVisible>;
   return (
     <ul className={styles.lags}>
       {lags.slice(0, SHOWN_MAX).map((lag) => (

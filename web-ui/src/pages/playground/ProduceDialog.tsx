@@ -8,7 +8,7 @@ import { Dialog, useClosedByNavigation } from "../../design/Dialog";
 import { Notice } from "../../design/Panel";
 import { Failure } from "../../design/Pending";
 import { indented } from "../../json/source";
-import { draftOf, NO_RECORD, text } from "./draft";
+import { type Draft, draftOf, NO_RECORD, text } from "./draft";
 import { ProduceForm } from "./ProduceForm";
 import { SchemaHint } from "./SchemaHint";
 
@@ -21,6 +21,8 @@ export function ProduceDialog({ topic, again, onClose }: { topic: string; again?
     (part) => again?.[part] != null && (part === "key" ? again.decodedKey : again.decodedValue) === null && subjects.data?.some(({ subject }) => subject === `${topic}-${part}`),
   );
   const [draft, setDraft] = useState(() => (again === undefined ? NO_RECORD : draftOf(again)));
+  // Another key belongs in its own partition, not in that of the original record.
+  const change = (next: Draft) => setDraft(next.key !== draft.key && next.partition === String(again?.partition) ? { ...next, partition: "" } : next);
   return (
     <Dialog title={again === undefined ? `Produce to ${topic}` : `Produce again: partition ${again.partition}, offset ${again.offset}`} open onClose={onClose} wide footer={<Button onClick={onClose}>Close</Button>}>
       <div>
@@ -38,7 +40,7 @@ export function ProduceDialog({ topic, again, onClose }: { topic: string; again?
         <ProduceForm
           topic={topic}
           draft={draft}
-          onDraft={setDraft}
+          onDraft={change}
           onSent={() => void cache.invalidateQueries({ queryKey: ["records", topic] })}
           language="curl"
           isOpen

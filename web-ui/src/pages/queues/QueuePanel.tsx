@@ -69,7 +69,7 @@ export function QueuePanel({ queue }: { queue: Queue }) {
         <Table label="Partitions of the queue" columns={COLUMNS} count={partitions.length} rowAt={(index) => partitions[index]} keyAt={(index) => index} />
       </Panel>
       {(action === "Pause" || action === "Resume") && (
-        <Confirm title={`${action} the group ${group}?`} onClose={close} action={action} change={setPaused(queue, action === "Pause")} command={taffrail(`queue ${action.toLowerCase()}`, [topic, group])} onDone={refresh}>
+        <Confirm title={`${action} the group ${group}?`} onClose={close} action={action} change={setPaused(queue, action === "Pause")} mismatch={(plan) => (plan.targets[0]?.exists === false ? "The queue was deleted. Reload the page." : null)} command={taffrail(`queue ${action.toLowerCase()}`, [topic, group])} onDone={refresh}>
           <p>This applies to all topics of the group. While it is paused, workers receive no records, but can settle those that they hold.</p>
         </Confirm>
       )}

@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { type Queue, QUEUES_KEY, readQueues } from "../../api/queues";
-import { Empty, PageHead, Panel } from "../../design/Panel";
+import { PageHead, Panel } from "../../design/Panel";
 import { failureOf, Pending } from "../../design/Pending";
 import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
@@ -10,6 +10,7 @@ import { COUNT_COLUMNS } from "./countColumns";
 import { QueuePanel, REFRESH_MS } from "./QueuePanel";
 import styles from "./Queues.module.css";
 import { stateOf } from "./queueState";
+import { NoneVisible } from "../../design/NoneVisible";
 
 const route = getRouteApi("/queues");
 
@@ -44,9 +45,9 @@ export function Queues() {
             onRow={({ topic, group }) => void navigate({ search: { topic, group } })}
             isMarked={(row) => row === chosen}
             empty={
-              <Empty title="No queues yet">
+              <NoneVisible things="queues" title="No queues yet">
                 A queue is created by its first worker: a Kafka share consumer, or <code>POST /topics/TOPIC/queues/GROUP/receive</code>.
-              </Empty>
+              </NoneVisible>
             }
           />
         </Panel>

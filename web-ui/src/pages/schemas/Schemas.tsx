@@ -3,7 +3,7 @@ import { getRouteApi, Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { LANGUAGE_NAMES, placeOf, readSubjects, SCHEMAS_KEY, type SubjectRow } from "../../api/schemas";
 import { Button, Search } from "../../design/Controls";
-import { Empty, Loading, PageHead, Panel, ProblemNote } from "../../design/Panel";
+import { Loading, PageHead, Panel, ProblemNote } from "../../design/Panel";
 import { failureOf } from "../../design/Pending";
 import { Tag } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
@@ -11,6 +11,7 @@ import { plural } from "../../format/numbers";
 import { levelWords } from "./levels";
 import { NameSubject } from "./NameSubject";
 import styles from "./Schemas.module.css";
+import { NoneVisible } from "../../design/NoneVisible";
 
 const route = getRouteApi("/schemas");
 const REFRESH_MS = 10_000;
@@ -98,9 +99,9 @@ export function Schemas() {
             keyAt={(index) => found[index]?.subject ?? index}
             height="calc(100vh - 168px)"
             empty={
-              <Empty title={q === "" ? "No schemas yet" : `No subject matches “${q}”`}>
+              <NoneVisible things="subjects" title={q === "" ? "No schemas yet" : `No subject matches “${q}”`}>
                 {q === "" && "Register a schema, or infer one from records on a topic's Schema tab."}
-              </Empty>
+              </NoneVisible>
             }
           />
         </Panel>

@@ -8,6 +8,7 @@ import { type Column, Table } from "../../design/Table";
 import { clock, day } from "../../format/times";
 import type { Editable } from "./Acls";
 import { ConfirmRemoval, removalColumn } from "./Removal";
+import { useSession } from "../../session/session";
 
 const DAY_MS = 86_400_000;
 const LIFETIMES = [{ value: "never", name: "Never" }, ...[1, 7, 30, 90, 365].map((days) => ({ value: String(days), name: days === 1 ? "In 1 day" : `In ${days} days` }))];
@@ -40,12 +41,13 @@ function CreateKey({ clusterId, user, onClose, onDone }: { clusterId: string; us
 
 /** The API keys of one user. */
 export function ApiKeys({ user, keys, clusterId, mayChange, onChanged }: Editable & { user: string; keys: ApiKey[] }) {
+  const session = useSession();
   const [isCreating, setCreating] = useState(false);
   const [created, setCreated] = useState<ApiKey | null>(null);
   const [revoked, setRevoked] = useState<ApiKey | null>(null);
   return (
     <Panel title={`API keys of ${user}`} flush actions={mayChange && <Button onClick={() => setCreating(true)}>New API key</Button>}>
-      <Table label={`API keys of ${user}`} columns={mayChange ? [...COLUMNS, removalColumn<ApiKey>("Revoke", setRevoked)] : COLUMNS} count={keys.length} rowAt={(index) => keys[index]} empty={<Empty title="No API keys" />} />
+      <Table label={`API keys of ${user}`} columns={mayChange ? [...COLUMNS, removalColumn<ApiKey>("Revoke", setRevoked)] : COLUMNS} count={keys.length} rowAt={(index) => keys[index]} empty={session.isRestricted === true && session.user !== user ? <Empty title="No API keys that you may list">Listing the keys of another user requires CREATE_TOKENS on that user.</Empty> : <Empty title="No API keys" />} />
       {isCreating && (
         <CreateKey
           clusterId={clusterId}

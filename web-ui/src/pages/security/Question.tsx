@@ -1,19 +1,22 @@
 import { type FormEvent, useEffect, useState } from "react";
 import { verdictOn } from "../../api/access";
 import { useAction } from "../../api/useAction";
-import { Button, Field } from "../../design/Controls";
+import { Button } from "../../design/Controls";
 import { Panel, ProblemNote } from "../../design/Panel";
 import { Shape } from "../../design/Status";
 import { ResourceFields, type Wanted } from "./ResourceFields";
 import styles from "./Security.module.css";
+import { NameField } from "./NameField";
 
 /** "Can X do Y with Z, and why?" */
 export function Question({ user: chosen }: { user: string }) {
   const [user, setUser] = useState(chosen);
   const [wanted, setWanted] = useState<Wanted>({ operation: "READ", type: "TOPIC", name: "" });
-  const { run, result, problem } = useAction(() => verdictOn(user, wanted.operation, wanted.type, wanted.name));
-  const verdict = result ?? null;
-  useEffect(() => setUser(chosen), [chosen]);
+  const [host, setHost] = useState("127.0.0.1");
+  const question = JSON.stringify([user, host, wanted]);
+  const { run, result, problem, reset } = useAction(async () => ({ question, ...(await verdictOn(user, wanted.operation, wanted.type, wanted.name, host)) }));
+  const verdict = result?.question === question ? result : null;
+  useEffect(() => reset(), [question, reset]);
   const submit = (event: FormEvent) => {
     event.preventDefault();
     run();
@@ -21,11 +24,12 @@ export function Question({ user: chosen }: { user: string }) {
   return (
     <Panel title="Check a permission">
       <form className={styles.question} onSubmit={submit}>
-        <Field label="User">
-          <input value={user} onChange={(event) => setUser(event.target.value.trim())} required spellCheck={false} autoComplete="off" />
-        </Field>
+        <NameField label="User" value={user} onChange={setUser} />
+        <NameField label="Client address" value={host} onChange={setHost} />
         <ResourceFields value={wanted} onChange={setWanted} />
-        <Button type="submit">Check</Button>
+        <Button type="submit" disabled={user === "" || host === ""}>
+          Check
+        </Button>
       </form>
       {problem !== null && <ProblemNote problem={problem} />}
       {verdict !== null && (

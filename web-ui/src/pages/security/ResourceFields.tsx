@@ -1,6 +1,7 @@
 import { CLUSTER_NAME, RESOURCES, type ResourceType } from "../../api/access";
 import { Field, Select } from "../../design/Controls";
 import { type Operation, OPERATIONS } from "../../session/session";
+import { NameField } from "./NameField";
 
 export interface Wanted {
   operation: Operation;
@@ -25,11 +26,7 @@ export function ResourceFields({ value, onChange }: { value: Wanted; onChange: (
           onChange={(type) => onChange({ ...value, type, name: type === "CLUSTER" ? CLUSTER_NAME : value.type === "CLUSTER" ? "" : value.name })}
         />
       </Field>
-      {value.type !== "CLUSTER" && (
-        <Field label="Name">
-          <input value={value.name} onChange={(event) => onChange({ ...value, name: event.target.value.trim() })} spellCheck={false} autoComplete="off" />
-        </Field>
-      )}
+      {value.type !== "CLUSTER" && <NameField label="Name" value={value.name} onChange={(name) => onChange({ ...value, name })} />}
     </>
   );
 }

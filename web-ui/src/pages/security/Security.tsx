@@ -9,7 +9,7 @@ import { Failure, failureOf, Pending } from "../../design/Pending";
 import { Tag } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { plural } from "../../format/numbers";
-import { mayOnCluster, useSession } from "../../session/session";
+import { mayOnCluster, type Session, useSession } from "../../session/session";
 import { AclList } from "./Acls";
 import { byGroup, byUser, namedBy, type Person } from "./byUser";
 import { PasswordDialog } from "./PasswordDialog";
@@ -29,8 +29,16 @@ const COLUMNS: Column<Person>[] = [
   { key: "password", title: "Password", width: "96px", cell: (person) => (person.hasPassword ? <Tag>set</Tag> : <span className="soft">none</span>) },
   { key: "groups", title: "Groups", width: "minmax(120px, 1fr)", cell: (person) => person.groups.join(", ") },
   { key: "acls", title: "ACLs", width: "64px", numeric: true, cell: (person) => person.acls.length },
-  { key: "keys", title: "API keys", width: "80px", numeric: true, cell: (person) => person.keys.length },
 ];
+
+/** The gateway lists only the keys that the user may see. */
+const keysColumn = ({ isRestricted, user }: Session): Column<Person> => ({
+  key: "keys",
+  title: "API keys",
+  width: "80px",
+  numeric: true,
+  cell: ({ name, keys }) => (keys.length === 0 && isRestricted === true && name !== user ? <span className="soft" title="You may not be permitted to list them">?</span> : keys.length),
+});
 
 export function Security() {
   const { user, group, q = "" } = route.useSearch();
@@ -82,7 +90,7 @@ export function Security() {
         <Panel title="Users" flush>
           <Table
             label="Users"
-            columns={COLUMNS.filter(({ key }) => !((key === "acls" && acls.isError && !isOpen) || (key === "keys" && keys.isError) || (key === "groups" && groups.isError)))}
+            columns={[...COLUMNS, keysColumn(session)].filter(({ key }) => !((key === "acls" && acls.isError && !isOpen) || (key === "keys" && keys.isError) || (key === "groups" && groups.isError)))}
             count={people.length}
             rowAt={(index) => people[index]}
             keyAt={(index) => people[index]?.name ?? index}
@@ -98,7 +106,7 @@ export function Security() {
         {acls.data !== undefined && (
           <AclList acls={acls.data} query={q} onQuery={(query) => show(selection, query, true)} onSelect={(acl) => show(namedBy(acl.principal))} clusterId={clusterId} mayChange={mayChange} onChanged={refresh} />
         )}
-        <Question user={user ?? ""} />
+        <Question key={user} user={user ?? ""} />
         {mayOnCluster(session, "DESCRIBE_CONFIGS") && <Quotas clusterId={clusterId} mayChange={mayOnCluster(session, "ALTER_CONFIGS")} />}
       </div>
       {isAdding && <PasswordDialog clusterId={clusterId} onClose={() => setAdding(false)} onDone={refresh} />}

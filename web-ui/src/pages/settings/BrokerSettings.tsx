@@ -15,7 +15,7 @@ import { useLive } from "../../live/useLive";
 import { inWords } from "../topic/settingWords";
 import { EditSetting } from "./EditSetting";
 import styles from "./Settings.module.css";
-import { commonValue, defaultOf, differingValues, isShown, overrideOf, type SettingRow, settingRows, SHOWN, type Shown, valueOfAll, valueWithout, withOwnValue } from "./settingRows";
+import { commonValue, defaultOf, differingValues, isShown, overrideOf, type SettingRow, settingRows, SHOWN, type Shown, valueOfAll } from "./settingRows";
 import { SOURCES } from "./sources";
 
 const route = getRouteApi("/settings");
@@ -141,7 +141,6 @@ function AboutSetting({ row, onClose }: { row: SettingRow; onClose: () => void }
 
 function EditBrokerSetting(props: { row: SettingRow; broker: string | undefined; clusterId: string | undefined; onClose: () => void; onDone: () => void }) {
   const { row, broker, clusterId, onClose, onDone } = props;
-  const own = broker === undefined ? withOwnValue(row) : [];
   const now = broker === undefined ? valueOfAll(row) : (row.about.value ?? "");
   return (
     <EditSetting
@@ -149,18 +148,12 @@ function EditBrokerSetting(props: { row: SettingRow; broker: string | undefined;
       owner={broker === undefined ? "all brokers" : `broker ${broker}`}
       value={now}
       override={overrideOf(row.about, broker)}
-      fallback={valueWithout(row.about, broker)}
       inWords={wordsOf(row)}
       changeTo={(value) => (clusterId === undefined ? null : changeBrokerSetting(clusterId, broker, row.name, value))}
       onClose={onClose}
       onDone={onDone}
     >
       {row.about.documentation !== null && <p className={styles.documentation}>{row.about.documentation}</p>}
-      {own.length > 0 && (
-        <p className={styles.own}>
-          {own.map((setting) => `Broker ${setting.broker_id} overrides this setting with ${setting.value}`).join("; ")}. Overrides take precedence over the value for all brokers.
-        </p>
-      )}
     </EditSetting>
   );
 }

@@ -2,8 +2,6 @@ import { type ReactNode, useState } from "react";
 import type { Change } from "../../api/admin";
 import { Confirm } from "../../design/Confirm";
 import { Field } from "../../design/Controls";
-import { Notice } from "../../design/Panel";
-import { mayDeleteRecords } from "../topic/settingWords";
 import styles from "./Settings.module.css";
 
 interface EditSettingProps {
@@ -13,8 +11,6 @@ interface EditSettingProps {
   value: string;
   /** The value that was set there and can be reset; null without one. */
   override: string | null;
-  /** What holds after a reset. */
-  fallback: string | null;
   /** A value in words where a number alone says little. */
   inWords: (value: string) => string;
   /** Null while the cluster is not known. */
@@ -24,40 +20,31 @@ interface EditSettingProps {
   children?: ReactNode;
 }
 
-/** Sets one setting or takes it back, with both values in sight. */
+/** Sets or resets one setting. */
 export function EditSetting(props: EditSettingProps) {
-  const { name, owner, value, override, fallback, inWords, changeTo, onClose, onDone, children } = props;
+  const { name, owner, value, override, inWords, changeTo, onClose, onDone, children } = props;
   const isOwn = override !== null;
   const [text, setText] = useState(value);
   const [isReset, setReset] = useState(false);
-  const after = isReset ? fallback : text.trim();
   const isChange = isReset ? isOwn : text.trim() !== "" && text.trim() !== value;
-  const deletes = isChange && mayDeleteRecords(name, value, after ?? "");
   return (
     <Confirm
       title={`${name} of ${owner}`}
       onClose={onClose}
       action={isReset ? "Reset" : "Set"}
-      isDanger={deletes}
       change={isChange ? changeTo(isReset ? null : text.trim()) : null}
       mismatch={({ targets: [now] }) => (now === undefined || (now.before ?? null) === override ? null : `${name} was changed to ${String(now.before ?? "its default")} after this page was loaded. Reload the page.`)}
       onDone={onDone}
     >
       {children}
       <Field label="Value" hint={isReset ? undefined : inWords(text)}>
-        <input className="mono" value={isReset ? (after ?? "") : text} disabled={isReset} onChange={(event) => setText(event.target.value)} spellCheck={false} />
+        <input className="mono" value={isReset ? "" : text} disabled={isReset} onChange={(event) => setText(event.target.value)} spellCheck={false} />
       </Field>
       {isOwn && (
         <label className={styles.reset}>
-          <input type="checkbox" checked={isReset} onChange={(event) => setReset(event.target.checked)} /> Reset to default ({inWords(fallback ?? "") || fallback})
+          <input type="checkbox" checked={isReset} onChange={(event) => setReset(event.target.checked)} /> Reset to the inherited value
         </label>
       )}
-      {isChange && (
-        <p>
-          <span className="mono">{value}</span> {inWords(value)} → <b className="mono">{after}</b> {inWords(after ?? "")}
-        </p>
-      )}
-    {deletes && <Notice>This change can delete existing records. They cannot be recovered.</Notice>}
     </Confirm>
   );
 }

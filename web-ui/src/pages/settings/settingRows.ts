@@ -48,22 +48,13 @@ export function differingValues(row: SettingRow): string {
 
 /** What all brokers have that were not given a value of their own; empty where their files differ. */
 export function valueOfAll(row: SettingRow): string {
-  const values = new Set(row.each.map((setting) => valueWithout(setting, "any")));
+  const values = new Set(row.each.filter((setting) => setting.source !== RUN_TIME[0]).map((setting) => setting.value));
   return values.size === 1 ? ([...values][0] ?? "") : "";
 }
 
 const RUN_TIME = ["DYNAMIC_BROKER_CONFIG", "DYNAMIC_DEFAULT_BROKER_CONFIG"];
 
 /** The value that was set for this broker, or for all brokers when none is chosen; null without one. */
-export const overrideOf = (setting: BrokerSetting, broker: string | undefined): string | null => setting.synonyms.find((each) => each.source === RUN_TIME[broker === undefined ? 1 : 0])?.value ?? null;
-
-/** The value that holds without what is set for this broker, or for all. */
-export function valueWithout(setting: BrokerSetting, broker: string | undefined): string | null {
-  const gone = broker === undefined ? RUN_TIME : RUN_TIME.slice(0, 1);
-  return setting.synonyms.find((each) => !gone.includes(each.source))?.value ?? null;
-}
+export const overrideOf = (setting: BrokerSetting, broker: string | undefined): string | null => setting.synonyms.find((each) => each.name === setting.name && each.source === RUN_TIME[broker === undefined ? 1 : 0])?.value ?? null;
 
 export const defaultOf = (setting: BrokerSetting): string | null => setting.synonyms.find((each) => each.source === "DEFAULT_CONFIG")?.value ?? null;
-
-/** The brokers with a value of their own, which a change for all brokers does not reach. */
-export const withOwnValue = (row: SettingRow): BrokerSetting[] => row.each.filter((setting) => setting.source === RUN_TIME[0]);

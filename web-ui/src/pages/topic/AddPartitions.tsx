@@ -23,12 +23,6 @@ export function AddPartitions({ topic, onClose }: { topic: TopicDetail; onClose:
       <Field label="New number of partitions" hint={`Currently ${topic.partitions}. The number cannot be decreased later.`}>
         <input inputMode="numeric" value={text} placeholder={String(topic.partitions + 1)} onChange={(event) => setText(event.target.value)} />
       </Field>
-      {isSound && (
-        <p>
-          {topic.partitions} → <strong>{wanted}</strong> partitions. Existing records stay in their partitions. New records with an existing key may go to a different partition, so
-          their order relative to older records with that key is not guaranteed.
-        </p>
-      )}
     </Confirm>
   );
 }

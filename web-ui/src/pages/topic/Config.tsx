@@ -13,7 +13,7 @@ import { SOURCES } from "../settings/sources";
 import { inWords } from "./settingWords";
 import { useTopic } from "./TopicPage";
 
-/** The the value that applies without a topic-level override. */
+/** The value that applies without a topic-level override. */
 function defaultOf(setting: Setting): string | null {
   return setting.synonyms.find((each) => each.source !== "DYNAMIC_TOPIC_CONFIG")?.value ?? null;
 }
@@ -48,7 +48,6 @@ export function Config() {
           owner={topic.name}
           value={edited.value}
           override={isOwn(edited) ? edited.value : null}
-          fallback={defaultOf(edited)}
           inWords={(value) => inWords(edited.name, value)}
           changeTo={(value) => (clusterId === undefined ? null : changeSetting(clusterId, topic.name, edited.name, value))}
           onClose={() => setEdited(null)}

@@ -50,7 +50,8 @@ export function ExportRecords({ topic, reader, shown, query = { from: "earliest"
     setProgress({ records: 0, share: 0 });
     try {
       const ask = (from: string, partitions: number[] | undefined) => readRecords(topic, { ...query, from, limit: PAGE_RECORDS, ...(partitions === undefined ? {} : { partition: partitions }) }, stop.signal);
-      for await (const portion of readOn(ask, query.from, ends)) {
+      const stableEnds = async () => (await readRecords(topic, { from: "latest", limit: 1 }, stop.signal)).next;
+      for await (const portion of readOn(ask, query.from, ends, query.to === undefined ? undefined : stableEnds)) {
         const kept = portion.records.slice(0, EXPORT_RECORDS_MAX - records);
         const lines = fileLines(format, kept, reader);
         parts.push(lines);

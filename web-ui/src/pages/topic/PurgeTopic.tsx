@@ -8,7 +8,7 @@ import { type Column, Table } from "../../design/Table";
 import { grouped, plural, readInteger } from "../../format/numbers";
 import { taffrail } from "../../format/shell";
 import styles from "./Topic.module.css";
-import { readTime, TIME_EXAMPLES } from "./typedTime";
+import { interpreted, readTime, TIME_EXAMPLES } from "./typedTime";
 
 type Until = "all" | "time" | "offset";
 
@@ -58,7 +58,7 @@ export function PurgeTopic({ topic, onClose }: { topic: TopicDetail; onClose: ()
               <Select label="Delete" value={until} options={UNTIL} onChange={setUntil} />
             </Field>
             {until !== "all" && (
-              <Field label={until === "time" ? "Time" : "Offset"} hint={before === null && detail.trim() !== "" ? `Invalid ${until}. ${example}` : example}>
+              <Field label={until === "time" ? "Time" : "Offset"} hint={before === null && detail.trim() !== "" ? `Invalid ${until}. ${example}` : ((until === "time" ? interpreted(before) : null) ?? example)}>
                 <input value={detail} aria-invalid={before === null} onChange={(event) => setDetail(event.target.value)} spellCheck={false} autoComplete="off" />
               </Field>
             )}

@@ -22,7 +22,8 @@ const WORDS: Record<TailState, string> = { connecting: "connecting", live: "live
 
 /** Records as they come, newest on top. What comes too fast to be looked at is counted instead of drawn. */
 export function Tail({ list }: { list: ListProps }) {
-  const { name: topic } = useTopic();
+  const { name: topic, allowed } = useTopic();
+  const mayRead = allowed?.includes("READ") !== false;
   const search = route.useSearch();
   const partition = search.partition === "*" ? undefined : search.partition;
   const buffer = useRef<TailBuffer>(new TailBuffer());
@@ -33,16 +34,17 @@ export function Tail({ list }: { list: ListProps }) {
   const check = useQuery({
     queryKey: ["tail filter", topic, search.filter],
     queryFn: ({ signal }) => readRecords(topic, { from: "latest", limit: 1, filter: expressionsOf(search.filter) }, signal),
-    enabled: search.filter !== undefined,
+    enabled: search.filter !== undefined || !mayRead,
     retry: false,
     gcTime: 0,
   });
 
-  const isChecked = search.filter === undefined || check.isSuccess;
+  const isChecked = (search.filter === undefined && mayRead) || check.isSuccess;
   useEffect(() => {
     if (!isChecked) return undefined;
     const held = new TailBuffer();
     buffer.current = held;
+    setPaused(false);
     const end = tail(topic, { from: TAIL_FROM, limit: 0, partition, filter: expressionsOf(search.filter) }, {
       records: (records) => held.add(records),
       skipped: () => held.noteSkipped(),

@@ -1,6 +1,7 @@
 import { useId, useRef, useState } from "react";
 import styles from "./Records.module.css";
 import { pickerValue, readTime, shownTime, TIME_EXAMPLES } from "./typedTime";
+import { ZONE } from "../../format/times";
 
 interface TimeFieldProps {
   label: "from" | "to";
@@ -30,7 +31,7 @@ export function TimeField({ label, value, onChange }: TimeFieldProps) {
         defaultValue={shown}
         aria-label={isEnd ? "To time" : "From time"}
         placeholder={isEnd ? "now" : "21:04 or 10m"}
-        title={`for example ${TIME_EXAMPLES}`}
+        title={`${ZONE}. For example ${TIME_EXAMPLES}`}
         aria-invalid={refused !== null}
         aria-describedby={refused === null ? undefined : message}
         spellCheck={false}

@@ -1,6 +1,6 @@
 import { Link } from "@tanstack/react-router";
 import type { TopicDetail } from "../../api/types";
-import { Empty, Panel } from "../../design/Panel";
+import { Notice, Panel } from "../../design/Panel";
 import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { compareLong, grouped } from "../../format/numbers";
@@ -8,6 +8,7 @@ import { seconds } from "../../format/times";
 import { GroupsNotMeasured } from "../groups/GroupsNotMeasured";
 import { groupSignal, groupStateWords } from "../groups/groupState";
 import { useTopic } from "./TopicPage";
+import { NoneVisible } from "../../design/NoneVisible";
 
 type Row = TopicDetail["groups"][string] & { name: string };
 
@@ -26,13 +27,13 @@ export function TopicGroups() {
     .toSorted((left, right) => compareLong(right.lagRecords, left.lagRecords));
   return (
     <Panel flush>
-      {topic.groupsComplete === false && <GroupsNotMeasured />}
+      {topic.offline > 0 ? <Notice>Groups that read only offline partitions are not listed.</Notice> : topic.groupsComplete === false && <GroupsNotMeasured />}
       <Table
         label={`Groups that read ${topic.name}`}
         columns={COLUMNS}
         count={rows.length}
         rowAt={(index) => rows[index]}
-        empty={<Empty title={topic.groupsComplete === false ? "No consumer groups found" : "No consumer groups"}>Groups are listed here once they commit an offset for this topic.</Empty>}
+        empty={<NoneVisible things="consumer groups" title={topic.groupsComplete === false ? "No consumer groups found" : "No consumer groups"}>Groups are listed here once they commit an offset for this topic.</NoneVisible>}
       />
     </Panel>
   );

@@ -15,7 +15,6 @@ import { taffrail } from "../../format/shell";
 import { ago, seconds } from "../../format/times";
 import { useLive } from "../../live/useLive";
 import { useSession } from "../../session/session";
-import { GroupsNotMeasured } from "../groups/GroupsNotMeasured";
 import { topicSignal } from "../topics/topicSignal";
 import { AddPartitions } from "./AddPartitions";
 import { compactionOf, compactionWords, dirtyShare } from "./compaction";
@@ -56,7 +55,7 @@ export function TopicPage() {
 /** Unmounts, with its dialogs, when the topic is deleted or recreated. */
 function ExistingTopic({ about }: { about: TopicDetail }) {
   const { name } = about;
-  const { createsTopics } = useSession();
+  const { createsTopics, isRestricted } = useSession();
   const nowMs = useNow(TICK_MS);
   const showsRecords = useMatchRoute()({ to: "/topics/$topic/records" }) !== false;
   const [dialog, setDialog] = useState<"copy" | "delete" | "grow" | "produce" | "purge" | null>(null);
@@ -112,7 +111,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
         <Facts>
           <Fact name="Records in">{perSecond(about.recordsInPerS)}</Fact>
           <Fact name="Bytes in">{bytesPerSecond(about.bytesInPerS)}</Fact>
-          <Fact name="Size">{bytes(about.sizeBytes)}</Fact>
+          <Fact name="Size">{about.offline > 0 ? "unknown" : bytes(about.sizeBytes)}</Fact>
           <Fact name="Under-replicated">{about.underReplicated}</Fact>
           <Fact name="Offline">{about.offline}</Fact>
           {compaction !== null && (
@@ -138,7 +137,7 @@ function ExistingTopic({ about }: { about: TopicDetail }) {
         {TABS.filter((tab) => tab.name !== "Table" || about.cleanupPolicy.includes("compact")).map((tab) => (
           <Link key={tab.to} to={tab.to} params={{ topic: name }} activeOptions={{ includeSearch: false }} activeProps={{ "aria-current": "page" }}>
             {tab.name}
-            {tab.name === "Groups" && <small>{Object.keys(about.groups).length}</small>}
+            {tab.name === "Groups" && (Object.keys(about.groups).length > 0 || (about.groupsComplete !== false && isRestricted !== true)) && <small>{Object.keys(about.groups).length}</small>}
           </Link>
         ))}
       </nav>
@@ -160,7 +159,6 @@ function DeleteTopic({ topic, onClose }: { topic: TopicDetail; onClose: () => vo
   const clusterId = useClusterId();
   const navigate = route.useNavigate();
   const [typed, setTyped] = useState("");
-  const readers = Object.keys(topic.groups);
   return (
     <Confirm
       title={`Delete ${topic.name}?`}
@@ -173,11 +171,6 @@ function DeleteTopic({ topic, onClose }: { topic: TopicDetail; onClose: () => vo
       command={taffrail("topic delete", [topic.name])}
       onDone={() => void navigate({ to: "/topics" })}
     >
-      <p>
-        This deletes {plural(topic.partitions, "partition")} {topic.sizeBytes != null && `with ${bytes(topic.sizeBytes)} of records `}on all replicas. This cannot be undone.
-        {readers.length > 0 && ` ${plural(readers.length, "consumer group")} ${readers.length === 1 ? "reads" : "read"} this topic: ${readers.slice(0, 5).join(", ")}${readers.length > 5 ? ", …" : ""}.`}
-      </p>
-      {topic.groupsComplete === false && <GroupsNotMeasured />}
       <label className={styles.typed}>
         Type the topic name to confirm
         <input value={typed} onChange={(event) => setTyped(event.target.value)} spellCheck={false} autoComplete="off" placeholder={topic.name} />

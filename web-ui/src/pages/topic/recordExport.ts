@@ -45,8 +45,10 @@ export interface Portion {
 /**
  * Goes on from page to page until the ends, which stand still while the topic grows. A partition that has been read is
  * asked for no more: a busy one would fill every page with what came later.
+ *
+ * @param stableEnds for a range that ends before `ends`: the token of the ends that can be read now
  */
-export async function* readOn(ask: (from: string, partitions: number[] | undefined) => Promise<RecordPage>, from: string, ends: ReadonlyMap<number, bigint>): AsyncGenerator<Portion> {
+export async function* readOn(ask: (from: string, partitions: number[] | undefined) => Promise<RecordPage>, from: string, ends: ReadonlyMap<number, bigint>, stableEnds?: () => Promise<string>): AsyncGenerator<Portion> {
   let page = await ask(from, undefined);
   let left = leftOf(page.next, ends);
   const total = left.offsets + page.records.length;
@@ -57,7 +59,12 @@ export async function* readOn(ask: (from: string, partitions: number[] | undefin
     const before = page.next;
     page = await ask(before, left.partitions);
     const after = leftOf(page.next, ends);
-    if (page.records.length === 0 && after.offsets === left.offsets) return yield { records: [], share: 1 - left.offsets / total, unread: left };
+    if (page.records.length === 0 && after.offsets === left.offsets) {
+      // A partition that stopped before its stable end has reached the end of the range.
+      const ended = stableEnds === undefined ? [] : leftOf(page.next, placesOf(await stableEnds())).partitions;
+      const unread = leftOf(page.next, new Map([...ends].filter(([partition]) => !ended.includes(partition))));
+      return yield { records: [], share: 1 - unread.offsets / total, ...(unread.offsets === 0 ? {} : { unread }) };
+    }
     left = after;
   }
 }

@@ -1,5 +1,5 @@
 // Times as people type them and as the page shows them, in the browser's time zone; an address has them in ISO 8601.
-import { clockMs, day } from "../../format/times";
+import { clockMs, day, zone } from "../../format/times";
 
 /** What the gateway parses itself: numbers, durations, `@TIME`, and times with an offset. It also rejects the implausible ones. */
 const FOR_THE_GATEWAY = /^(?:s?@.+|-?(?:\d+(?:ms|[smhdw]))+|-?P[\dT-][\w.-]*|\d{4}-\d\d-\d\d[T ]\d\d:[\d:.]+(?:Z|[+-][\d:]+))$/i;
@@ -14,7 +14,8 @@ export const TIME_EXAMPLES = "2026-12-23 21:04, 21:04 or 10m";
  * @param isEnd whether a range ends there: a day alone is then in the range, and not its border
  */
 export function readTime(typed: string, nowMs: number, isEnd = false): string | null {
-  const text = typed.trim();
+  // The gateway accepts @ before a date, and would read the date as UTC.
+  const text = typed.trim().replace(/^@(?=\d{4}-\d)/, "");
   if (FOR_THE_GATEWAY.test(text)) return text;
   // Without the @, a number is an offset.
   if (/^\d+$/.test(text)) return `@${text}`;
@@ -44,6 +45,12 @@ function clockOf(text: string): Clock | null {
 }
 
 const iso = (ms: number): string | null => (Number.isFinite(ms) && Math.abs(ms) <= 8.64e15 ? new Date(ms).toISOString() : null);
+
+/** How a time for the API was understood, with its zone; null for a duration or a number. */
+export function interpreted(word: string | null): string | null {
+  const ms = word !== null && /^\d{4}-/.test(word) ? Date.parse(word) : Number.NaN;
+  return word === null || Number.isNaN(ms) ? null : `${shownTime(word)} (${zone(ms)})`;
+}
 
 /** A time of an address as the page displays times, without the zeros at its end; anything else as it is. */
 export function shownTime(word: string): string {

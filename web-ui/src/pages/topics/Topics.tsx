@@ -5,7 +5,7 @@ import { definitionsPath } from "../../api/topicFiles";
 import type { Topic } from "../../api/types";
 import { useClusterId } from "../../api/useClusterId";
 import { Button, Search } from "../../design/Controls";
-import { Empty, PageHead, Panel, ProblemNote } from "../../design/Panel";
+import { PageHead, Panel, ProblemNote } from "../../design/Panel";
 import { Shape, Tag } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { bytes, bytesPerSecond, perSecond, plural } from "../../format/numbers";
@@ -14,6 +14,7 @@ import { usePagedRows } from "../../live/usePagedRows";
 import { useSession } from "../../session/session";
 import styles from "./Topics.module.css";
 import { topicSignal } from "./topicSignal";
+import { NoneVisible } from "../../design/NoneVisible";
 
 const CreateTopic = lazy(() => import("./CreateTopic").then((module) => ({ default: module.CreateTopic })));
 const ImportTopics = lazy(() => import("./ImportTopics").then((module) => ({ default: module.ImportTopics })));
@@ -126,9 +127,9 @@ export function Topics() {
             onSort={(next) => go({ sort: next.key as typeof sort, order: next.order })}
             onRange={rows.onRange}
             empty={
-              <Empty title={q === "" ? "No topics yet" : `No topic matches “${q}”`}>
+              <NoneVisible things="topics" title={q === "" ? "No topics yet" : `No topic matches “${q}”`}>
                 {q === "" ? <Link to="/playground">Create a topic in the playground</Link> : "Select “internal” to include internal topics."}
-              </Empty>
+              </NoneVisible>
             }
           />
         </Panel>

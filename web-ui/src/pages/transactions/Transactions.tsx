@@ -6,7 +6,7 @@ import { useClusterId } from "../../api/useClusterId";
 import { useNow } from "../../app/useNow";
 import { Confirm } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
-import { Empty, Notice, PageHead, Panel } from "../../design/Panel";
+import { Notice, PageHead, Panel } from "../../design/Panel";
 import { Pending } from "../../design/Pending";
 import { Status, Tag } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
@@ -15,6 +15,7 @@ import { duration } from "../../format/times";
 import { useLive } from "../../live/useLive";
 import styles from "./Transactions.module.css";
 import { abortCommand, heldRecords, isSameTransaction, nameOf, stateOf } from "./transactionState";
+import { NoneVisible } from "../../design/NoneVisible";
 
 const TICK_MS = 1_000;
 const NAMED_MAX = 3;
@@ -82,9 +83,9 @@ export function Transactions() {
           keyAt={(index) => `${items[index]?.id ?? ""} ${items[index]?.producerId ?? index}`}
           height="calc(100vh - 168px)"
           empty={
-            <Empty title="No open transactions">
+            <NoneVisible things="open transactions" title="No open transactions">
               A producer with a <code>transactional.id</code> is listed here from its first record until it commits or aborts. Until then, <code>read_committed</code> consumers cannot read past that record.
-            </Empty>
+            </NoneVisible>
           }
         />
       </Panel>

@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { readWebhooks, type Webhook } from "../../api/webhooks";
-import { Empty, PageHead, Panel } from "../../design/Panel";
+import { PageHead, Panel } from "../../design/Panel";
 import { failureOf, Pending } from "../../design/Pending";
 import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
@@ -9,6 +9,7 @@ import { count, plural } from "../../format/numbers";
 import { WebhookPanel } from "./WebhookPanel";
 import styles from "./Webhooks.module.css";
 import { pending, webhookSignal } from "./webhookState";
+import { NoneVisible } from "../../design/NoneVisible";
 
 const REFRESH_MS = 3_000;
 
@@ -50,9 +51,9 @@ export function Webhooks() {
             onRow={({ topic, name }) => void navigate({ search: { topic, name } })}
             isMarked={(row) => row === chosen}
             empty={
-              <Empty title="No webhooks yet">
+              <NoneVisible things="webhooks" title="No webhooks yet">
                 Add the endpoint to <code>taffrail.gateway.webhook-targets</code>, and then run <code>taffrail webhook set TOPIC NAME URL</code>.
-              </Empty>
+              </NoneVisible>
             }
           />
         </Panel>

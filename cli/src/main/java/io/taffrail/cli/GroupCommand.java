@@ -1,5 +1,7 @@
 package io.taffrail.cli;
 
+import io.taffrail.plan.Effect;
+import io.taffrail.plan.Partition;
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
@@ -205,17 +207,12 @@ final class GroupCommand {
         try (Admin admin = on.admin()) {
             Set<String> names = new LinkedHashSet<>(groups);
             List<Map<String, @Nullable Object>> targets = new ArrayList<>();
+            List<Effect> effects = new ArrayList<>();
             for (String name : names) {
                 requireInactive(admin, name, AclOperation.DELETE);
-                targets.add(
-                        Plan.target(
-                                "consumer_group_id",
-                                name,
-                                "offsets",
-                                new OffsetToken(
-                                                new AdminView(admin, true).committed(name),
-                                                Map.of())
-                                        .toString()));
+                Map<Partition, Long> offsets = new AdminView(admin, true).committed(name);
+                targets.add(Plan.target("consumer_group_id", name, "offsets", new OffsetToken(offsets, Map.of()).toString()));
+                effects.add(Effect.ofGroupDeletion(name, offsets));
             }
             Consumer<String> report =
                     name -> {
@@ -232,7 +229,7 @@ final class GroupCommand {
                             System.out.println((dryRun ? "would delete " : "deleted ") + name);
                         }
                     };
-            if (planned.confirm(new Plan("delete_group", targets))) {
+            if (planned.confirm(new Plan("delete_group", targets).withEffects(() -> effects))) {
                 Futures.forEach(
                         names, admin.deleteConsumerGroups(names).deletedGroups()::get, report);
             } else {

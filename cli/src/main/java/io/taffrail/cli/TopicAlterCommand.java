@@ -1,5 +1,8 @@
 package io.taffrail.cli;
 
+import io.taffrail.plan.Effect;
+import java.time.Clock;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
@@ -76,11 +79,15 @@ final class TopicAlterCommand implements Callable<Integer> {
         }
         try (Admin admin = on.admin()) {
             TopicDescription described = MissingTopic.describe(admin, topic);
-            List<Change> changes = changes(admin, described.partitions().size());
+            var options = new DescribeConfigsOptions().includeSynonyms(true);
+            Config settings =
+                    Objects.requireNonNull(
+                            admin.describeConfigs(List.of(resource()), options).all().get().get(resource()));
+            List<Change> changes = changes(settings, described.partitions().size());
             // All changes are checked before the first one is made.
             alter(admin, true);
             if (planned.confirm(
-                    Plan.of("alter_topic", "topic_id", described.topicId(), "changes", changes))) {
+                    Plan.of("alter_topic", "topic_id", described.topicId(), "changes", changes).withEffects(() -> effects(new TopicEffects(admin, described), settings, changes)))) {
                 alter(admin, false);
             }
             show(changes);
@@ -88,17 +95,23 @@ final class TopicAlterCommand implements Callable<Integer> {
         return 0;
     }
 
-    private List<Change> changes(Admin admin, int now)
-            throws ExecutionException, InterruptedException {
+    private static List<Effect> effects(TopicEffects topic, Config settings, List<Change> changes) {
+        List<Effect> effects = new ArrayList<>();
+        for (Change change : changes) {
+            if (settings.get(change.setting()) instanceof ConfigEntry setting) {
+                effects.addAll(topic.ofSetting(setting, change.after(), Clock.systemUTC().millis()));
+            }
+        }
+        return effects;
+    }
+
+    private List<Change> changes(Config settings, int now) {
         List<Change> changes = new ArrayList<>();
 
         if (partitions != null) {
             changes.add(
                     new Change("partitions", Integer.toString(now), Integer.toString(partitions)));
         }
-        Config settings =
-                Objects.requireNonNull(
-                        admin.describeConfigs(List.of(resource())).all().get().get(resource()));
         configs.forEach(
                 (name, value) -> changes.add(new Change(name, value(settings, name), value)));
         unset.forEach(name -> changes.add(new Change(name, value(settings, name), null)));

@@ -1,5 +1,7 @@
 package io.taffrail.cli;
 
+import java.util.function.Supplier;
+import io.taffrail.plan.Effect;
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
@@ -156,7 +158,12 @@ final class TopicCommand {
                                                     "topic_id",
                                                     AdminView.idOf(topic)))
                                     .toList());
-            if (planned.confirm(plan)) {
+            Supplier<List<Effect>> effects =
+                    () ->
+                            found.values().stream()
+                                    .flatMap(topic -> new TopicEffects(admin, topic).ofDeletion().stream())
+                                    .toList();
+            if (planned.confirm(plan.withEffects(effects))) {
                 // By id, so that a topic that was recreated meanwhile is not deleted.
                 var ids =
                         TopicCollection.ofTopicIds(

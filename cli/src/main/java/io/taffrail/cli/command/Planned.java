@@ -46,6 +46,9 @@ public final class Planned {
      */
     public boolean confirm(Plan plan) {
         plan.require(confirmedId);
+        if (isDryRun) {
+            plan.effects().get().forEach(effect -> System.err.println(effect.text()));
+        }
         show(plan.id());
         return !isDryRun;
     }

@@ -1,5 +1,6 @@
 package io.taffrail.plan;
 
+import java.util.function.Supplier;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -15,14 +16,26 @@ import org.jspecify.annotations.Nullable;
  *
  * @param targets only values that are stable while the target is unchanged, in a stable order
  * @param hiddenState also identifies the targets, but must not be shown
+ * @param effects computed only to be shown, and not part of the id
  */
 public record Plan(
-        String operation, List<Map<String, @Nullable Object>> targets, String hiddenState) {
+        String operation,
+        List<Map<String, @Nullable Object>> targets,
+        String hiddenState,
+        Supplier<List<Effect>> effects) {
 
     private static final int ID_BYTES = 8;
 
     public Plan(String operation, List<Map<String, @Nullable Object>> targets) {
         this(operation, targets, "");
+    }
+
+    public Plan(String operation, List<Map<String, @Nullable Object>> targets, String hiddenState) {
+        this(operation, targets, hiddenState, List::of);
+    }
+
+    public Plan withEffects(Supplier<List<Effect>> newEffects) {
+        return new Plan(operation, targets, hiddenState, newEffects);
     }
 
     /** A plan with one target. */

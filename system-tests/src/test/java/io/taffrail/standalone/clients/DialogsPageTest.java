@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import io.taffrail.standalone.FreePorts;
 import io.taffrail.standalone.Installed;
 import io.taffrail.standalone.Program;
@@ -44,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class DialogsPageTest {
 
-    private static final int SCRIPT_S_MAX = 500;
+    private static final int SCRIPT_S_MAX = 900;
 
     /** More than the page lists, so that the export reads further pages. */
     private static final int EXPORTED = 500;
@@ -92,7 +96,8 @@ class DialogsPageTest {
         int connectPort = FreePorts.next();
         try (var services =
                         new ServicesInProcess(directory, settings("controller.broker-defaults"));
-                var hanging = new HangingProducers(services)) {
+                var hanging = new HangingProducers(services);
+ var spare = new SpareBroker(services)) {
             services.broker(settings("broker.kafka"))
                     .broker(settings("broker.kafka"))
                     .gateway(
@@ -120,6 +125,8 @@ class DialogsPageTest {
                             Integer.toString(connectPort),
                             "--hanging",
                             hanging.url(),
+                            "--spare",
+                            spare.url(),
                             "--export",
                             "exported",
                             "--again",
@@ -148,6 +155,37 @@ class DialogsPageTest {
                             consume(kafka, "again"),
                             Stream.concat(again.stream(), again.stream()).toList()));
             return tests;
+        }
+    }
+
+    /** Lets the script add a broker with {@code POST /start}, and stop it with {@code /stop}. */
+    private record SpareBroker(HttpServer server) implements AutoCloseable {
+
+        SpareBroker(ServicesInProcess services) throws IOException {
+            this(HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0));
+            serve("/start", () -> services.broker(settings("broker.kafka")));
+            serve("/stop", services::stopLast);
+            server.start();
+        }
+
+        private void serve(String path, Runnable action) {
+            server.createContext(
+                    path,
+                    exchange -> {
+                        try (exchange) {
+                            action.run();
+                            exchange.sendResponseHeaders(204, -1);
+                        }
+                    });
+        }
+
+        String url() {
+            return "http://127.0.0.1:" + server.getAddress().getPort();
+        }
+
+        @Override
+        public void close() {
+            server.stop(0);
         }
     }
 

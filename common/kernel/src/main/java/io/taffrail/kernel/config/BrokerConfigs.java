@@ -9,6 +9,8 @@ import static io.taffrail.kernel.config.ConfigType.INT;
 import static io.taffrail.kernel.config.ConfigType.LONG;
 import static io.taffrail.kernel.config.ConfigType.STRING;
 
+import java.util.stream.Collectors;
+import java.util.Objects;
 import io.taffrail.kernel.config.ConfigKey.Synonym;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
@@ -273,15 +275,41 @@ public final class BrokerConfigs {
      * log.retention.hours}.
      */
     public static Set<String> synonyms(String name) {
-        var synonyms = new HashSet<String>();
-        synonyms.add(name);
+        return synonymsOf(name).stream().map(Synonym::name).collect(Collectors.toSet());
+    }
+
+    /** As {@link #synonyms}, the strongest first. */
+    public static List<Synonym> synonymsOf(String name) {
         for (ConfigKey topicKey : TopicConfigs.all().keys()) {
-            List<String> names = topicKey.brokerSynonyms().stream().map(Synonym::name).toList();
-            if (names.contains(name)) {
-                synonyms.addAll(names);
+            if (topicKey.brokerSynonyms().stream().anyMatch(each -> each.name().equals(name))) {
+                return topicKey.brokerSynonyms();
             }
         }
-        return synonyms;
+        return List.of(new Synonym(name, 1));
+    }
+
+    /**
+     * The value of one synonym in the unit of another.
+     *
+     * @return null if it is not a whole number in that unit
+     */
+    public static @Nullable String convert(String value, String from, String to) {
+        if (from.equals(to) || !synonyms(to).contains(from)) {
+            return value;
+        }
+        long ms = Long.parseLong(synonym(from).convert(value).strip());
+        long factor = synonym(to).factor();
+        return ms < 0 ? Long.toString(ms) : ms % factor == 0 ? Long.toString(ms / factor) : null;
+    }
+
+    private static Synonym synonym(String name) {
+        return synonymsOf(name).stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+    }
+
+    /** For a candidate of a topic's setting, whose value is in the topic's unit. */
+    public static String inOwnUnit(ConfigValue.Candidate candidate) {
+        String first = synonymsOf(candidate.name()).getFirst().name();
+        return Objects.requireNonNullElse(convert(candidate.value(), first, candidate.name()), candidate.value());
     }
 
     /**

@@ -50,6 +50,26 @@ public final class EffectiveConfigs {
         this.properties.putAll(facts.byName());
     }
 
+    private EffectiveConfigs(
+            EffectiveConfigs other, Map<String, String> onBroker, Map<String, String> onAllBrokers) {
+        this.image = other.image;
+        this.onBroker = onBroker;
+        this.onAllBrokers = onAllBrokers;
+        this.properties = other.properties;
+    }
+
+    /** The same with that broker's dynamic settings. */
+    public EffectiveConfigs onBroker(int brokerId) {
+        return new EffectiveConfigs(this, image.configs(ConfigResource.broker(brokerId)), onAllBrokers);
+    }
+
+    /** The same if this broker, or all brokers, had these dynamic settings. */
+    public EffectiveConfigs withOverrides(ConfigResource resource, Map<String, String> overrides) {
+        return resource.equals(ConfigResource.ALL_BROKERS)
+                ? new EffectiveConfigs(this, onBroker, overrides)
+                : new EffectiveConfigs(this, overrides, onAllBrokers);
+    }
+
     /**
      * The settings that hold in the whole cluster, whatever single nodes say: for what all nodes
      * must agree on. What was not set at run time is as the controllers' files say.
@@ -133,6 +153,32 @@ public final class EffectiveConfigs {
         addBrokerValues(candidates, new Synonym(name, 1));
         candidates.add(new Candidate(name, key.defaultValue(), ConfigSource.DEFAULT));
         return new ConfigValue(key, candidates);
+    }
+
+    /**
+     * A broker's setting together with its synonyms, under the name and in the unit of the first:
+     * {@code log.retention.ms} for {@code log.retention.hours}.
+     */
+    public ConfigValue combinedValue(String name) {
+        List<Synonym> synonyms = BrokerConfigs.synonymsOf(name);
+        ConfigKey key = BrokerConfigs.key(synonyms.getFirst().name());
+        return new ConfigValue(key, candidates(key, synonyms));
+    }
+
+    /** As {@link #combinedValue}, but each candidate is in the unit of its own name. */
+    public ConfigValue describedValue(String name) {
+        ConfigKey key = BrokerConfigs.key(name);
+        List<Synonym> unconverted =
+                BrokerConfigs.synonymsOf(name).stream().map(each -> new Synonym(each.name(), 1)).toList();
+        return new ConfigValue(key, candidates(key, unconverted));
+    }
+
+    private List<Candidate> candidates(ConfigKey key, List<Synonym> synonyms) {
+        var candidates = new ArrayList<Candidate>();
+        synonyms.forEach(synonym -> addBrokerValues(candidates, synonym));
+        candidates.sort((a, b) -> a.source().compareTo(b.source()));
+        candidates.add(new Candidate(key.name(), key.defaultValue(), ConfigSource.DEFAULT));
+        return candidates;
     }
 
     public long topicLong(String topic, String name) {

@@ -137,10 +137,15 @@ public final class DescribeConfigsHandler implements ApiHandler {
         }
         EffectiveConfigs effective = configs.apply(image);
         for (ConfigKey key : BrokerConfigs.all().keys()) {
-            ConfigValue value = effective.brokerValue(key.name());
-            boolean isClusterWide = value.source() == ConfigSource.DYNAMIC_ALL_BROKERS;
+            boolean isClusterWide =
+                    effective.brokerValue(key.name()).source() == ConfigSource.DYNAMIC_ALL_BROKERS;
             if (isAsked(resource, key) && (isThisNode || isClusterWide)) {
-                result.configs().add(entry(request, value));
+                // The list of the cluster's settings shows each as it was given.
+                ConfigValue value =
+                        isThisNode ? effective.describedValue(key.name()) : effective.brokerValue(key.name());
+                ConfigValue.Candidate first = value.candidates().getFirst();
+                String text = BrokerConfigs.convert(first.value(), first.name(), key.name());
+                result.configs().add(entry(request, value, text, ConfigValue.Candidate::value));
             }
         }
         return result;
@@ -158,10 +163,21 @@ public final class DescribeConfigsHandler implements ApiHandler {
 
     private static DescribeConfigsResourceResult entry(
             DescribeConfigsRequestData request, ConfigValue value) {
+        return entry(request, value, value.value(), BrokerConfigs::inOwnUnit);
+    }
+
+    /**
+     * @param ofSynonym a synonym's value in its own unit, as Kafka reports it
+     */
+    private static DescribeConfigsResourceResult entry(
+            DescribeConfigsRequestData request,
+            ConfigValue value,
+            @Nullable String text,
+            Function<ConfigValue.Candidate, String> ofSynonym) {
         var entry =
                 new DescribeConfigsResourceResult()
                         .setName(value.key().name())
-                        .setValue(value.key().isSecret() ? null : value.value())
+                        .setValue(value.key().isSecret() ? null : text)
                         .setIsSensitive(value.key().isSecret())
                         .setReadOnly(!value.key().use().isChangeable())
                         .setConfigSource(wireSource(value.source()))
@@ -171,17 +187,17 @@ public final class DescribeConfigsHandler implements ApiHandler {
                                         ? value.key().documentation()
                                         : null);
         if (request.includeSynonyms() && !value.key().isSecret()) {
-            entry.setSynonyms(synonyms(value));
+            entry.setSynonyms(synonyms(value, ofSynonym));
         }
         return entry;
     }
 
-    private static List<DescribeConfigsSynonym> synonyms(ConfigValue value) {
+    private static List<DescribeConfigsSynonym> synonyms(ConfigValue value, Function<ConfigValue.Candidate, String> text) {
         return value.candidates().stream()
                 .map(candidate ->
                         new DescribeConfigsSynonym()
                                 .setName(candidate.name())
-                                .setValue(candidate.value())
+                                .setValue(text.apply(candidate))
                                 .setSource(wireSource(candidate.source())))
                 .toList();
     }

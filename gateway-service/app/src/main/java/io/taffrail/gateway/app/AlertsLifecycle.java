@@ -24,7 +24,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.SmartLifecycle;
 
 /** Publishes alerts while the gateway is connected to its cluster. */
-@EnableConfigurationProperties(AlertProperties.class)
 final class AlertsLifecycle implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(AlertsLifecycle.class);
@@ -47,14 +46,9 @@ final class AlertsLifecycle implements SmartLifecycle {
             GatewayProperties gateway,
             LinkedCluster cluster,
             Dashboard dashboard,
-            ConnectClusters connect,
             GatewayTime time) {
         this.settings = settings;
         Clock clock = time.clock();
-        LagThresholds atStart = LagThresholds.parse(settings.lag());
-        Supplier<LagThresholds> thresholds = () -> atStart.in(cluster.image());
-        Access access = Access.toEverything(new Caller(Principal.node("alerts"), "127.0.0.1"));
-        var queues = new QueueAlerts(cluster.queues(), access, thresholds, clock);
         publisher =
                 new AlertPublisher(
                         gateway.nodeId(),
@@ -65,11 +59,7 @@ final class AlertsLifecycle implements SmartLifecycle {
                                 cluster.admin(),
                                 cluster.partitions(),
                                 cluster.partitions()),
-                        () ->
-                                dashboard
-                                        .problems(thresholds.get())
-                                        .and(queues.observe())
-                                        .and(ConnectorAlerts.of(connect.all())),
+                        dashboard::problems,
                         clock);
     }
 

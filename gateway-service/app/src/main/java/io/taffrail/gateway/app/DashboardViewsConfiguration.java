@@ -1,5 +1,18 @@
 package io.taffrail.gateway.app;
 
+import io.taffrail.gateway.alerts.LagThresholds;
+import java.util.function.Supplier;
+import io.taffrail.gateway.dashboard.connect.ConnectorAlerts;
+import io.taffrail.kernel.access.Access;
+import io.taffrail.kernel.access.Caller;
+import io.taffrail.kernel.access.Principal;
+import io.taffrail.gateway.dashboard.QueueAlerts;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import io.taffrail.gateway.alerts.Observation;
+import io.taffrail.gateway.dashboard.OtherProblems;
+import io.taffrail.gateway.queue.QueueServices;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.gateway.app.RecordsConfiguration.DoorSchemas;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.canary.CanaryRecords;
@@ -55,6 +68,7 @@ import org.springframework.context.annotation.Import;
     SqlController.class,
     BlockingViews.class
 })
+@EnableConfigurationProperties(AlertProperties.class)
 class DashboardViewsConfiguration {
 
     private static final int DRILL_STEADY_MS = 1_000;
@@ -63,6 +77,25 @@ class DashboardViewsConfiguration {
     private static final int DRILL_GIVE_UP_MS = 7_000;
 
     private static final int SCANS_SMALL_BYTES = 256 * 1024;
+
+    @Bean
+    OtherProblems otherProblems(
+            AlertProperties settings,
+            ClusterMetadata metadata,
+            QueueServices services,
+            ConnectClusters connect,
+            GatewayTime time) {
+        LagThresholds atStart = LagThresholds.parse(settings.lag());
+        Supplier<LagThresholds> thresholds = () -> atStart.in(metadata.image());
+        Supplier<Observation> connectors = () -> ConnectorAlerts.of(connect.all());
+        Supplier<Observation> all = connectors;
+        if (services.directory() instanceof Answer.Given<WorkQueue.Directory>(var directory)) {
+            Access access = Access.toEverything(new Caller(Principal.node("alerts"), "127.0.0.1"));
+            var queues = new QueueAlerts(directory, access, thresholds, time.clock());
+            all = () -> queues.observe().and(connectors.get());
+        }
+        return new OtherProblems(settings.topic(), thresholds, all, time.clock());
+    }
 
     @Bean
     Dashboard dashboard(
@@ -75,11 +108,13 @@ class DashboardViewsConfiguration {
             ClusterHistory history,
             TransactionDirectory transactions,
             GroupLags lags,
+            OtherProblems others,
             GatewayTime time) {
         return new Dashboard(
                 new Dashboard.Sources(
                         metadata, reader, operations, groups, brokers, history, transactions),
                 lags,
+                others,
                 config.lags().partitionsMax(),
                 config.lags().readsMax(),
                 config.listensOn(),

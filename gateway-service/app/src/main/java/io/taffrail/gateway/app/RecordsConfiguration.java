@@ -1,5 +1,6 @@
 package io.taffrail.gateway.app;
 
+import io.taffrail.gateway.rest.v3.TopicUse;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.taffrail.gateway.app.signin.SignIn;
@@ -216,6 +217,11 @@ class RecordsConfiguration {
                 time.timers(),
                 time.clock(),
                 () -> new UUID(time.random().nextLong(), time.random().nextLong()));
+    }
+
+    @Bean
+    TopicUse topicUse(PartitionReader reader, QueueServices services, GatewayTime time) {
+        return new TopicUse(reader, services.directory(), time.clock());
     }
 
     @Bean

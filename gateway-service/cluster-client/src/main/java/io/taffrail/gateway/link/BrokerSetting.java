@@ -1,5 +1,8 @@
 package io.taffrail.gateway.link;
 
+import java.util.Map;
+import io.taffrail.kernel.config.BrokerConfigs;
+import io.taffrail.kernel.config.ConfigKey.Synonym;
 import io.taffrail.kernel.config.ConfigSource;
 import io.taffrail.kernel.config.ConfigValue.Candidate;
 import io.taffrail.kernel.metadata.ConfigResource;
@@ -23,8 +26,11 @@ public record BrokerSetting(
         candidates = isSensitive ? List.of() : List.copyOf(candidates);
     }
 
+    /** Null for a sensitive one, or if a synonym's value is not a whole number in this unit. */
     public @Nullable String value() {
-        return candidates.isEmpty() ? null : candidates.getFirst().value();
+        return candidates.isEmpty()
+                ? null
+                : BrokerConfigs.convert(candidates.getFirst().value(), candidates.getFirst().name(), name);
     }
 
     public ConfigSource source() {
@@ -40,14 +46,8 @@ public record BrokerSetting(
             return this;
         }
         List<Candidate> now = new ArrayList<>();
-        String own = image.configs(ConfigResource.broker(brokerId)).get(name);
-        if (own != null) {
-            now.add(new Candidate(name, own, ConfigSource.DYNAMIC_BROKER));
-        }
-        String ofAll = image.configs(ConfigResource.ALL_BROKERS).get(name);
-        if (ofAll != null) {
-            now.add(new Candidate(name, ofAll, ConfigSource.DYNAMIC_ALL_BROKERS));
-        }
+        addDynamic(now, image.configs(ConfigResource.broker(brokerId)), ConfigSource.DYNAMIC_BROKER);
+        addDynamic(now, image.configs(ConfigResource.ALL_BROKERS), ConfigSource.DYNAMIC_ALL_BROKERS);
         for (Candidate told : candidates) {
             boolean isOfTheBroker =
                     told.source() != ConfigSource.DYNAMIC_BROKER
@@ -57,5 +57,14 @@ public record BrokerSetting(
             }
         }
         return new BrokerSetting(name, isReadOnly, isSensitive, now);
+    }
+
+    private void addDynamic(List<Candidate> to, Map<String, String> values, ConfigSource source) {
+        for (Synonym synonym : BrokerConfigs.synonymsOf(name)) {
+            String value = values.get(synonym.name());
+            if (value != null) {
+                to.add(new Candidate(synonym.name(), value, source));
+            }
+        }
     }
 }

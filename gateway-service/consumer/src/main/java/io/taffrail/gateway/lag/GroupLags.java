@@ -46,10 +46,14 @@ public final class GroupLags {
         /** The names of the groups that read an existing partition whose bounds are unknown. */
         public Set<String> partlyMeasured(Collection<GroupProgress> asked, MetadataImage image) {
             return asked.stream()
-                    .filter(group ->
-                            group.partitions().stream().anyMatch(each -> isMissing(each, image)))
+                    .filter(group -> !unavailable(group, image).isEmpty())
                     .map(GroupProgress::group)
                     .collect(Collectors.toSet());
+        }
+
+        /** The group's existing partitions whose bounds are unknown. */
+        public List<TopicPartition> unavailable(GroupProgress group, MetadataImage image) {
+            return group.partitions().stream().filter(each -> isMissing(each, image)).toList();
         }
 
         private boolean isMissing(TopicPartition partition, MetadataImage image) {

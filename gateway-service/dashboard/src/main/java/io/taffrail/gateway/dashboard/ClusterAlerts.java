@@ -1,5 +1,6 @@
 package io.taffrail.gateway.dashboard;
 
+import java.util.Optional;
 import io.taffrail.gateway.alerts.Alert;
 import io.taffrail.gateway.alerts.LagThresholds;
 import io.taffrail.gateway.alerts.Observation;
@@ -12,60 +13,37 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The problems of the overview page as alerts, and groups that exceed their lag threshold. */
+/** The problems of the overview page as alerts, and which of them could be checked. */
 record ClusterAlerts(ClusterViewBuilder views, LagThresholds thresholds) {
 
     private static final String GROUP_LAG = "group_lag";
 
     Observation observe() {
-        List<Alert> present = new ArrayList<>();
-        for (Finding finding : views.diagnosis(views.quorum()).findings()) {
-            String name = finding.problem().name();
-            boolean hasThreshold =
-                    finding.harm() == Harm.GROUP_BEHIND
-                            && name != null
-                            && thresholds.ms(name) != null;
-            if (finding.needsAttention() && !hasThreshold) {
-                present.add(alert(finding));
-            }
-        }
-        GroupSnapshot groups = views.groups();
-        if (groups != null) {
-            groups.groups().values().forEach(group -> addLag(group, present));
-        }
-        return new Observation(present, alert -> isMeasured(alert) && !isHidden(alert, present));
+        List<Alert> present =
+                views.diagnosis(views.quorum()).findings().stream()
+                        .filter(Finding::needsAttention)
+                        .map(Finding::toAlert)
+                        .toList();
+        return new Observation(present, alert -> views.others().isMeasured().test(alert) && isMeasured(alert) && !isHidden(alert, present));
     }
 
-    private static Alert alert(Finding finding) {
-        Problem problem = finding.problem();
-        return new Alert(
-                finding.key(),
-                finding.harm().name().toLowerCase(Locale.ROOT),
-                problem.level().equals("bad") ? Alert.CRITICAL : Alert.WARNING,
-                problem.name(),
-                problem.what(),
-                problem.effect(),
-                problem.advice());
-    }
-
-    private void addLag(GroupEntry group, List<Alert> present) {
+    /** Empty unless the group exceeds its threshold. */
+    static Optional<Alert> lag(GroupEntry group, LagThresholds thresholds) {
         Long thresholdMs = thresholds.ms(group.name());
         Double seconds = group.seconds();
-        if (thresholdMs != null && seconds != null && seconds * 1_000 > thresholdMs) {
-            present.add(
-                    new Alert(
-                            "lag/" + group.name(),
-                            GROUP_LAG,
-                            Alert.WARNING,
-                            group.name(),
-                            "Group %s is more than %s behind"
-                                    .formatted(group.name(), Durations.ofMs(thresholdMs)),
-                            "Unconsumed records: %d. The oldest is %s old."
-                                    .formatted(
-                                            group.records(),
-                                            Durations.ofSeconds(seconds.longValue())),
-                            "Start or add consumers, or make them faster."));
+        if (thresholdMs == null || seconds == null || seconds * 1_000 <= thresholdMs) {
+            return Optional.empty();
         }
+        return Optional.of(
+                new Alert(
+                        "lag/" + group.name(),
+                        GROUP_LAG,
+                        Alert.WARNING,
+                        group.name(),
+                        "Group %s is more than %s behind".formatted(group.name(), Durations.ofMs(thresholdMs)),
+                        "Unconsumed records: %d. The oldest is %s old."
+                                .formatted(group.records(), Durations.ofSeconds(seconds.longValue())),
+                        "Start or add consumers, or make them faster."));
     }
 
     private boolean isMeasured(Alert alert) {

@@ -1,5 +1,9 @@
 package io.taffrail.gateway.dashboard;
 
+import java.util.Collection;
+import io.taffrail.gateway.alerts.Observation;
+import io.taffrail.gateway.alerts.LagThresholds;
+import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.dashboard.CachedQuorum.QuorumAnswer;
 import io.taffrail.gateway.dashboard.ClusterFindings.Facts;
 import io.taffrail.gateway.dashboard.ClusterViews.Broker;
@@ -35,6 +39,8 @@ record ClusterViewBuilder(
         QuorumAnswer quorum,
         @Nullable GroupSnapshot groups,
         List<Finding> transactions,
+        Observation others,
+        LagThresholds thresholds,
         long nowMs) {
 
     /** The facts and the problems that follow from them. */
@@ -56,6 +62,7 @@ record ClusterViewBuilder(
             List<Event> events,
             ProblemTimes times,
             OpenListeners.Bound listensOn,
+            String alertTopic,
             Access access) {
         MetadataImage image = tally.image();
         Counts counts = counts();
@@ -82,7 +89,8 @@ record ClusterViewBuilder(
                                 .toList(),
                 diagnosis.facts().disks(),
                 events,
-                OpenListeners.of(image, quorum.controllerViews(), listensOn));
+                OpenListeners.of(image, quorum.controllerViews(), listensOn),
+ alertTopic.isEmpty() ? null : alertTopic);
     }
 
     /**
@@ -126,12 +134,20 @@ record ClusterViewBuilder(
                                                 .filter(topic -> isVisible.test(topic.name())),
                                         broker,
                                         this::sizeBytes));
+        Collection<GroupEntry> entries = groups == null ? List.of() : groups.groups().values();
+        List<Finding> more = new ArrayList<>(transactions);
+        others.present().forEach(alert -> more.add(Finding.of(alert)));
+        entries.forEach(group -> ClusterAlerts.lag(group, thresholds).map(Finding::of).ifPresent(more::add));
         return new Diagnosis(
                 facts,
-                HealthReport.findings(
-                        facts,
-                        groups == null ? List.of() : groups.groups().values(),
-                        transactions));
+                HealthReport.findings(facts, entries, more).stream()
+                        .filter(finding -> !isReplacedByThreshold(finding))
+                        .toList());
+    }
+
+    private boolean isReplacedByThreshold(Finding finding) {
+        String name = finding.problem().name();
+        return finding.harm() == Finding.Harm.GROUP_BEHIND && name != null && thresholds.ms(name) != null;
     }
 
     private long sizeBytes(String topic) {

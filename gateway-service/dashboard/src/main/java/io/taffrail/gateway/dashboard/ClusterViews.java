@@ -18,6 +18,7 @@ public final class ClusterViews {
      *     more than an hour come last
      * @param events the newest 20, newest first
      * @param openListeners listeners that other machines can reach without a password
+     * @param alertTopic null if alerts are not published
      */
     public record Overview(
             String clusterId,
@@ -30,7 +31,8 @@ public final class ClusterViews {
             List<WorstLag> worstLags,
             Map<Integer, Map<String, Disk>> disks,
             List<Event> events,
-            List<String> openListeners) {}
+            List<String> openListeners,
+ @Nullable String alertTopic) {}
 
     /**
      * @param level ok, warn or bad
@@ -50,7 +52,7 @@ public final class ClusterViews {
      * @param sinceMs null when this gateway does not know it
      * @param effect what it means for users
      * @param advice what to do about it
-     * @param page that helps: broker, brokers, topic, topics, group, groups, topology or events
+     * @param page that helps: broker, brokers, topic, topics, group, groups, queues, connectors, topology or events
      * @param name of that broker, topic or group; null for the other pages
      */
     public record Problem(

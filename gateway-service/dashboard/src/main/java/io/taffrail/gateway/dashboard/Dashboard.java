@@ -69,6 +69,7 @@ public final class Dashboard {
     private final BrokerLookup brokerLookup;
     private final TransactionLookup transactions;
     private final HangingTransactions hanging;
+    private final OtherProblems others;
     private final int partitionsMax;
     private final OpenListeners.Bound listensOn;
     private final SeriesBook book = new SeriesBook();
@@ -99,11 +100,13 @@ public final class Dashboard {
     public Dashboard(
             Sources sources,
             GroupLags lags,
+            OtherProblems others,
             int partitionsMax,
             int readsMax,
             OpenListeners.Bound listensOn,
             Clock clock) {
         this.listensOn = listensOn;
+        this.others = others;
         this.metadata = sources.metadata();
         this.history = sources.history();
         this.clock = clock;
@@ -257,19 +260,22 @@ public final class Dashboard {
                                                 newest,
                                                 problemTimes,
                                                 listensOn,
+ others.alertTopic(),
                                                 access)));
     }
 
     /** The problems of the whole cluster, regardless of permissions. Blocks. */
-    public Observation problems(LagThresholds thresholds) {
-        return new ClusterAlerts(newestViews().join(), thresholds).observe();
+    public Observation problems() {
+        return new ClusterAlerts(newestViews().join(), others.thresholds()).observe();
     }
 
     private CompletableFuture<ClusterViewBuilder> newestViews() {
+        CompletableFuture<?> measured = others.refresh();
         CompletableFuture<@Nullable GroupSnapshot> searched =
                 newestGroups()
                         .thenCompose(snapshot ->
                                 hanging.refresh(() -> partitionsInUse(snapshot))
+                                        .thenCompose(_ -> measured)
                                         .thenApply(_ -> snapshot));
         return quorum.newest().thenCombine(searched, (seen, snapshot) -> views(seen, snapshot));
     }
@@ -351,7 +357,7 @@ public final class Dashboard {
 
     private ClusterViewBuilder views(QuorumAnswer seen, @Nullable GroupSnapshot snapshot) {
         return new ClusterViewBuilder(
-                tally(), brokers, states, seen, snapshot, hanging.last(), clock.nowMs());
+                tally(), brokers, states, seen, snapshot, hanging.last(), others.last(), others.thresholds(), clock.nowMs());
     }
 
     private TopicViewBuilder topicViews(ImageTally now, @Nullable GroupSnapshot snapshot) {

@@ -1,5 +1,7 @@
 package io.taffrail.gateway.dashboard;
 
+import java.util.Locale;
+import io.taffrail.gateway.alerts.Alert;
 import io.taffrail.gateway.dashboard.ClusterViews.Problem;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +30,12 @@ record Finding(Harm harm, String key, String brief, Problem problem) {
         NOT_COMPACTED("warn"),
         STRAY_LOGS("warn"),
         SETTINGS_DIFFER("warn"),
+        CONNECT_UNREACHABLE("warn"),
+        CONNECTOR_FAILED("warn"),
+        QUEUE_LAG("warn"),
         GROUP_REBALANCES("warn"),
         GROUP_STUCK("warn"),
+        GROUP_LAG("warn"),
         GROUP_BEHIND("warn"),
         GROUP_WITHOUT_MEMBERS("warn"),
         GROUP_IDLE("note");
@@ -67,6 +73,29 @@ record Finding(Harm harm, String key, String brief, Problem problem) {
                 key,
                 brief,
                 new Problem(harm.level, what, sinceMs, effect, advice, page.kind, page.name));
+    }
+
+    static Finding of(Alert alert) {
+        Harm harm = Harm.valueOf(alert.type().toUpperCase(Locale.ROOT));
+        String page =
+                switch (harm) {
+                    case GROUP_LAG -> "group";
+                    case QUEUE_LAG -> "queues";
+                    default -> "connectors";
+                };
+        String what = alert.summary();
+        return of(harm, alert.id(), what, what, null, alert.effect(), alert.advice(), new Page(page, alert.subject()));
+    }
+
+    Alert toAlert() {
+        return new Alert(
+                key,
+                harm.name().toLowerCase(Locale.ROOT),
+                problem.level().equals("bad") ? Alert.CRITICAL : Alert.WARNING,
+                problem.name(),
+                problem.what(),
+                problem.effect(),
+                problem.advice());
     }
 
     boolean needsAttention() {

@@ -64,9 +64,9 @@ final class GroupLookup {
                                 GroupViewBuilder.detail(
                                         standing.description(),
                                         round.groups().getOrDefault(progress.group(), List.of()),
-                                        round.partlyMeasured(List.of(progress), metadata.image())
-                                                .isEmpty(),
-                                        entry,
+                                        round.unavailable(progress, metadata.image()),
+ standing.committed(),
+entry,
                                         clock.nowMs())));
     }
 }

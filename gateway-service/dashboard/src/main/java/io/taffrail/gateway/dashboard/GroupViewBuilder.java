@@ -1,5 +1,6 @@
 package io.taffrail.gateway.dashboard;
 
+import java.util.Objects;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.dashboard.GroupViews.Group;
 import io.taffrail.gateway.dashboard.GroupViews.GroupDetail;
@@ -71,13 +72,15 @@ final class GroupViewBuilder {
     }
 
     /**
+     * @param unavailable the group's other partitions
      * @param entry of the last snapshot, which knows what only time tells; null without one
      * @param nowMs when the lags were measured
      */
     static GroupDetail detail(
             Description group,
             List<Lag> lags,
-            boolean isComplete,
+            List<TopicPartition> unavailable,
+            Map<TopicPartition, Long> committed,
             @Nullable GroupEntry entry,
             long nowMs) {
         Finding finding = entry == null ? null : GroupFindings.of(entry);
@@ -96,6 +99,13 @@ final class GroupViewBuilder {
                     new Member(
                             member.clientId(), member.clientHost(), member.instanceId(), assigned));
         }
+        List<Position> positions = new ArrayList<>();
+        lags.forEach(lag -> positions.add(position(lag, owners.get(lag.partition()), entry, nowMs)));
+        for (TopicPartition each : unavailable) {
+            String offset = Objects.toString(committed.get(each), null);
+            positions.add(
+                    new Position(each.topic(), each.partition(), offset, null, null, null, null, owners.get(each), null));
+        }
         return new GroupDetail(
                 group.group(),
                 group.type().toLowerCase(Locale.ROOT),
@@ -104,14 +114,13 @@ final class GroupViewBuilder {
                 coordinator(group),
                 group.assignor(),
                 members,
-                lags.stream()
-                        .map(lag -> position(lag, owners.get(lag.partition()), entry, nowMs))
-                        .toList(),
+                positions,
                 finding == null ? null : finding.problem(),
                 entry == null ? null : Rounding.tenths(entry.readPerS()),
                 entry == null ? null : Rounding.tenths(entry.writtenPerS()),
                 entry != null && entry.isMeasured(),
-                isComplete);
+                unavailable.isEmpty(),
+ false);
     }
 
     private static Position position(

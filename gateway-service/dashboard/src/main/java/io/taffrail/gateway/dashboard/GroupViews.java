@@ -43,7 +43,8 @@ public final class GroupViews {
      * @param writtenPerS records that producers write to its partitions per second
      * @param measured false if the last snapshot did not measure the group, so that its standing
      *     and rates are unknown
-     * @param complete false if the partitions omit one that is unavailable
+     * @param complete false if a partition is unavailable
+     * @param hasHiddenTopics whether partitions are omitted that the caller may not describe
      */
     public record GroupDetail(
             String group,
@@ -58,7 +59,8 @@ public final class GroupViews {
             @Nullable Double readPerS,
             @Nullable Double writtenPerS,
             boolean measured,
-            boolean complete) {}
+            boolean complete,
+ boolean hasHiddenTopics) {}
 
     /**
      * @param instanceId {@code group.instance.id}, or null
@@ -74,6 +76,7 @@ public final class GroupViews {
      * The offset and the lag of the group in a partition.
      *
      * @param committed the committed offset, or null
+     * @param start null while the partition is unavailable; likewise {@code end} and {@code records}
      * @param member the member that the partition is assigned to, or null
      * @param stuckSinceMs since when that member has committed nothing although there are records
      *     to read; null while it goes on
@@ -82,9 +85,9 @@ public final class GroupViews {
             String topic,
             int partition,
             @Nullable String committed,
-            String start,
-            String end,
-            String records,
+            @Nullable String start,
+            @Nullable String end,
+            @Nullable String records,
             @Nullable Double seconds,
             @Nullable String member,
             @Nullable Long stuckSinceMs) {}

@@ -57,7 +57,7 @@ final class HealthReport {
         List<Problem> details = new ArrayList<>();
         int groups = 0;
         for (Finding finding : findings) {
-            boolean isOfGroup = finding.harm().compareTo(Harm.GROUP_REBALANCES) >= 0;
+            boolean isOfGroup = finding.harm().compareTo(Harm.QUEUE_LAG) >= 0;
             groups += isOfGroup && finding.needsAttention() ? 1 : 0;
             if (finding.needsAttention() && groups <= GROUPS_MAX) {
                 details.add(finding.since(times.sinceMs(finding.key())));

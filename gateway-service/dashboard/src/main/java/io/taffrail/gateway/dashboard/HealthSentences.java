@@ -135,9 +135,8 @@ final class HealthSentences {
             boolean isBad = finding.harm().level.equals("bad");
             if (isBad) {
                 bad.add(finding.brief());
-            } else if (finding.harm() == Finding.Harm.STRAY_LOGS
-                    || finding.harm() == Finding.Harm.SETTINGS_DIFFER
-                    || finding.harm() == Finding.Harm.TRANSACTION_HANGS) {
+            } else if (finding.harm() != Finding.Harm.NOT_COMPACTED
+                    && finding.harm().compareTo(Finding.Harm.CONNECTOR_FAILED) <= 0) {
                 warn.add(finding.brief());
             } else if (!finding.needsAttention()) {
                 idle++;

@@ -88,6 +88,8 @@ record TopicViewBuilder(
         TopicSample measured = samples.get(topic.name());
         TopicSample sample = measured == null ? TopicSample.NONE : measured;
         String name = topic.name();
+        // Brokers may have dynamic defaults of their own.
+        EffectiveConfigs configs = this.configs.onBroker(topic.partitions().getFirst().replicas().getFirst());
         boolean isDeleted = configs.topicList(name, TopicConfigs.CLEANUP_POLICY).contains("delete");
         return new Topic(
                 name,
@@ -97,7 +99,7 @@ record TopicViewBuilder(
                 topic.partitions().getFirst().targetReplicas().size(),
                 trouble.underReplicated(),
                 trouble.offline(),
-                measured == null ? null : measured.sizeBytes(),
+                measured == null || trouble.offline() > 0 ? null : measured.sizeBytes(),
                 Rounding.tenths(sample.recordsInPerS()),
                 Rounding.tenths(sample.bytesInPerS()),
                 isDeleted ? configs.topicLong(name, TopicConfigs.RETENTION_MS) : UNLIMITED,
@@ -152,7 +154,7 @@ record TopicViewBuilder(
                 topic(topic),
                 partitions,
                 groupViews,
-                groups.isComplete(),
+                groups.isComplete() && tally.trouble(topic.name()).offline() == 0,
                 ViewRights.allowed(access, topic.name()));
     }
 

@@ -134,7 +134,8 @@ public final class ViewRights {
             return finding;
         }
         Problem problem = finding.problem();
-        String group = problem.page().equals("group") ? problem.name() : null;
+        String group =
+                problem.page().equals("group") || problem.page().equals("queues") ? problem.name() : null;
         String text =
                 String.join(
                         " ",
@@ -251,6 +252,7 @@ public final class ViewRights {
                         all.readPerS(),
                         all.writtenPerS(),
                         seesAll && all.measured(),
-                        all.complete());
+                        all.complete(),
+ !seesAll);
     }
 }

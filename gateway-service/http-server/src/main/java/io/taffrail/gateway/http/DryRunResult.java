@@ -1,5 +1,7 @@
 package io.taffrail.gateway.http;
 
+import java.util.List;
+import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import java.util.LinkedHashMap;
 import org.springframework.http.MediaType;
@@ -14,10 +16,12 @@ public final class DryRunResult extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient Plan plan;
+    private final transient List<Effect> effects;
 
     DryRunResult(Plan plan) {
         super(plan.operation(), null, false, false);
         this.plan = plan;
+        this.effects = plan.effects().get();
     }
 
     /** The response body, which has status 200. */
@@ -28,6 +32,9 @@ public final class DryRunResult extends RuntimeException {
         body.put(PlanRequest.DRY_RUN, true);
         body.put(PlanRequest.PLAN_ID, plan.id());
         body.put("targets", plan.targets());
+        body.put(
+                "effects",
+                effects.stream().map(each -> Plan.target("text", each.text(), "is_loss", each.isLoss())).toList());
         return JsonMapper.shared().writeValueAsBytes(body);
     }
 

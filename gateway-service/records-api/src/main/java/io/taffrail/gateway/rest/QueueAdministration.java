@@ -151,7 +151,7 @@ final class QueueAdministration {
         ClusterAdmin admin = services.cluster().admin(call.caller().now());
         PlanRequest.of(call.request())
                 .confirm(
-                        () -> plan(found, group, withDefaults.get(), before),
+                        () -> plan(found, group, orProblem(queue.exists().join()), withDefaults.get(), before),
                         () -> {
                             if (!changes.isEmpty()) {
                                 orProblem(admin.alterConfigs(resource, changes, true).join());
@@ -219,10 +219,12 @@ final class QueueAdministration {
     private static Plan plan(
             TopicImage topic,
             String group,
+            boolean exists,
             List<ConfigChange> changes,
             Map<String, String> before) {
         List<Map<String, @Nullable Object>> targets = new ArrayList<>();
         targets.add(target(topic, group));
+        targets.getFirst().put("exists", exists);
         for (ConfigChange each : changes) {
             targets.add(
                     Plan.target(

@@ -1,5 +1,7 @@
 package io.taffrail.gateway.rest.v3;
 
+import java.util.Map;
+import io.taffrail.plan.Effect;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
@@ -121,10 +123,32 @@ public final class BrokerOperationsController {
 
     private void set(String clusterId, int id, @Nullable String value) {
         cluster.broker(clusterId, id);
+        ConfigResource broker = ConfigResource.broker(id);
+        List<ConfigChange> changes = List.of(new ConfigChange(BrokerConfigs.BROKER_DRAIN, value));
         cluster.alter(
-                ConfigResource.broker(id),
-                List.of(new ConfigChange(BrokerConfigs.BROKER_DRAIN, value)),
-                false);
+                broker,
+                changes,
+                false,
+                () ->
+                        new ConfigPlans(cluster)
+                                .plan(Map.of(broker, changes))
+                                .withEffects(() -> List.of(drainEffect(id, value != null))));
+    }
+
+    private Effect drainEffect(int id, boolean isDraining) {
+        if (!isDraining) {
+            return Effect.note(
+                    "The broker can become leader again. Leadership moves back gradually, or immediately after a preferred leader election.");
+        }
+        List<PartitionImage> led =
+                cluster.image().topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .filter(partition -> partition.leader() == id)
+                        .toList();
+        long moving = led.stream().filter(partition -> partition.isr().size() > 1).count();
+        return Effect.note(
+                "Other in-sync replicas take over the leadership of %s, which pause for a few milliseconds. The broker remains leader of %s without another in-sync replica. It keeps its replicas up to date, and does not become leader until the drain ends, even after a restart."
+                        .formatted(Effect.count(moving, "partition"), Effect.count(led.size() - moving, "partition")));
     }
 
     private static Drain resource(MetadataImage image, int id, Addresses addresses) {

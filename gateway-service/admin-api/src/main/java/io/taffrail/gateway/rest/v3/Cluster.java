@@ -1,5 +1,7 @@
 package io.taffrail.gateway.rest.v3;
 
+import java.util.function.Supplier;
+import io.taffrail.plan.Plan;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
@@ -53,8 +55,10 @@ public final class Cluster {
     private final ClusterMetadata metadata;
     private final ClusterForUsers ports;
     private final TopicDirectory topics;
+    private final TopicUse use;
 
-    public Cluster(ClusterMetadata metadata, ClusterForUsers ports, TopicDirectory topics) {
+    public Cluster(ClusterMetadata metadata, ClusterForUsers ports, TopicDirectory topics, TopicUse use) {
+        this.use = use;
         this.metadata = metadata;
         this.ports = ports;
         this.topics = topics;
@@ -111,8 +115,18 @@ public final class Cluster {
         }
     }
 
+    TopicUse use() {
+        return use;
+    }
+
     EffectiveConfigs configs() {
         return topics.configs();
+    }
+
+    /** With the dynamic defaults of the topic's first broker. */
+    EffectiveConfigs configs(String topic) {
+        PartitionImage first = image().partition(topic, 0);
+        return first == null ? configs() : configs().onBroker(first.replicas().getFirst());
     }
 
     MetadataImage image() {
@@ -257,9 +271,13 @@ public final class Cluster {
      * @param resource what they are settings of
      */
     void alter(ConfigResource resource, List<ConfigChange> changes, boolean isOnlyChecked) {
+        alter(resource, changes, isOnlyChecked, () -> new ConfigPlans(this).plan(Map.of(resource, changes)));
+    }
+
+    void alter(ConfigResource resource, List<ConfigChange> changes, boolean isOnlyChecked, Supplier<Plan> plan) {
         PlanRequest.ofThread()
                 .confirm(
-                        () -> ConfigChanges.plan(image(), Map.of(resource, changes)),
+                        plan,
                         () -> carryOut(admin().alterConfigs(resource, changes, true)));
         carryOut(admin().alterConfigs(resource, changes, isOnlyChecked));
         if (!isOnlyChecked) {

@@ -99,39 +99,6 @@ final class ConfigChanges {
         }
     }
 
-    /** The overrides before and after the changes. */
-    static Plan plan(MetadataImage image, Map<ConfigResource, List<ConfigChange>> changes) {
-        List<Map<String, @Nullable Object>> targets = new ArrayList<>();
-        changes.forEach((resource, ofResource) -> {
-            TopicImage topic =
-                    resource.type() == ConfigResource.Type.TOPIC
-                            ? image.topic(resource.name())
-                            : null;
-            for (ConfigChange change : ofResource) {
-                targets.add(
-                        Plan.target(
-                                "resource_type",
-                                resource.type().name(),
-                                "resource_name",
-                                resource.name(),
-                                "topic_id",
-                                topic == null ? null : topic.id(),
-                                "name",
-                                change.name(),
-                                "before",
-                                shown(change.name(), image.configs(resource).get(change.name())),
-                                "after",
-                                shown(change.name(), change.value())));
-            }
-        });
-        return new Plan("alter_configs", targets);
-    }
-
-    private static @Nullable String shown(String name, @Nullable String value) {
-        ConfigKey key = BrokerConfigs.all().find(name);
-        return value != null && key != null && key.isSecret() ? "(hidden)" : value;
-    }
-
     /** When a setting is changed twice, the last change counts. */
     static boolean areShown(Map<String, String> configs, List<ConfigChange> changes) {
         return changes.reversed().stream()

@@ -1,5 +1,8 @@
 package io.taffrail.gateway.rest.v3;
 
+import java.util.ArrayList;
+import io.taffrail.plan.Effect;
+import io.taffrail.plan.Partition;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.link.Answer;
@@ -84,16 +87,21 @@ public final class GroupResets {
 
     void delete(Description group) {
         refuseWhileActive(group);
-        PlanRequest.ofThread()
-                .confirm(() ->
-                        Plan.of(
-                                "delete_group",
-                                "consumer_group_id",
-                                group.group(),
-                                "offsets",
-                                new OffsetToken(view.committed(group.group()), Map.of())
-                                        .toString()));
+        PlanRequest.ofThread().confirm(() -> deletion(group.group()));
         cluster.answer(cluster.groupDirectory().delete(group.group()));
+    }
+
+    private Plan deletion(String group) {
+        Map<Partition, Long> offsets = view.committed(group);
+        List<Effect> effects = new ArrayList<>(List.of(Effect.ofGroupDeletion(group, offsets)));
+        if (!cluster.caller().now().isUnlimited()) {
+            effects.add(
+                    new Effect(
+                            "It also deletes any offsets in topics that you may not describe, which are not counted.",
+                            true));
+        }
+        String token = new OffsetToken(offsets, Map.of()).toString();
+        return Plan.of("delete_group", "consumer_group_id", group, "offsets", token).withEffects(() -> effects);
     }
 
     /**

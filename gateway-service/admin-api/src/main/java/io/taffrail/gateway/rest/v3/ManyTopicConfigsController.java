@@ -86,7 +86,7 @@ public final class ManyTopicConfigsController {
             cluster.requireSettings(topic);
             byResource.put(ConfigResource.topic(topic), ofTopic);
         });
-        return ConfigChanges.plan(cluster.image(), byResource);
+        return new ConfigPlans(cluster).plan(byResource);
     }
 
     private Map<String, List<ConfigChange>> changes(

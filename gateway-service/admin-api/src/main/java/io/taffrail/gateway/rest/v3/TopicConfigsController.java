@@ -73,7 +73,7 @@ public final class TopicConfigsController {
             throw Cluster.notFound(404, "Unknown topic setting " + name + ".");
         }
         return resource(
-                cluster.configs().topicValue(topic, key),
+                cluster.configs(topic).topicValue(topic, key),
                 topic,
                 clusterId,
                 Addresses.of(request, clusterId));
@@ -114,7 +114,7 @@ public final class TopicConfigsController {
     }
 
     private Stream<TopicConfig> all(String topic, String clusterId, Addresses addresses) {
-        EffectiveConfigs configs = cluster.configs();
+        EffectiveConfigs configs = cluster.configs(topic);
         return TopicConfigs.all().keys().stream()
                 .map(key -> resource(configs.topicValue(topic, key), topic, clusterId, addresses));
     }

@@ -1,5 +1,7 @@
 package io.taffrail.gateway.rest.v3;
 
+import java.util.stream.Stream;
+import io.taffrail.plan.Effect;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.link.ClusterAdmin;
@@ -123,7 +125,7 @@ public final class TopicsController {
                                         "before",
                                         before.partitions().size(),
                                         "after",
-                                        count),
+                                        count).withEffects(() -> List.of(growth(before, count))),
                         () -> {
                             if (isChanged) {
                                 cluster.carryOut(
@@ -144,12 +146,38 @@ public final class TopicsController {
         TopicImage topic = cluster.topic(clusterId, name);
         PlanRequest.ofThread()
                 .confirm(
-                        () -> Plan.of("delete_topic", "topic_name", name, "topic_id", topic.id()),
+                        () -> deletion(topic),
                         () -> cluster.carryOut(cluster.admin().deleteTopic(topic, true)));
         cluster.carryOut(
                 cluster.admin().deleteTopic(topic, false),
                 image -> image.topic(topic.id()) == null);
         return ResponseEntity.noContent().build();
+    }
+
+    private static Effect growth(TopicImage topic, int count) {
+        int now = topic.partitions().size();
+        return Effect.note(
+                now == count
+                        ? "The topic already has " + Effect.count(count, "partition") + "."
+                        : "The topic grows from %d to %d partitions. Existing records stay in their partitions. New records with an existing key may go to a different partition, so their order relative to older records with that key is not guaranteed."
+                                .formatted(now, count));
+    }
+
+    private Plan deletion(TopicImage topic) {
+        TopicUse.Readers readers = cluster.use().readers(cluster, topic.name());
+        return Plan.of(
+                        "delete_topic",
+                        "topic_name", topic.name(),
+                        "topic_id", topic.id(),
+                        "partitions_count", topic.partitions().size(),
+                        "consumer_groups", readers.groups(),
+                        "queues", readers.queues(),
+                        "webhooks", readers.webhooks())
+                .withEffects(() ->
+                        Stream.concat(
+                                        Stream.of(Effect.ofTopicDeletion(topic.name(), cluster.use().records(topic))),
+                                        readers.effects().stream())
+                                .toList());
     }
 
     private static ClusterAdmin.NewTopic newTopic(Requests.NewTopic asked) {

@@ -51,6 +51,7 @@ public final class SessionController {
      * @param createsTopics whether there are topics that the user may create
      * @param clusterId null before the sign-in
      * @param hasConnect whether the dashboard shows connectors of Kafka Connect
+     * @param isRestricted whether ACLs apply to the user, so that lists may omit resources
      */
     public record Session(
             boolean isAsked,
@@ -59,7 +60,8 @@ public final class SessionController {
             List<Operation> onCluster,
             boolean createsTopics,
             @Nullable String clusterId,
-            boolean hasConnect) {}
+            boolean hasConnect,
+ boolean isRestricted) {}
 
     /** Who the user is, and what that user may do on the cluster. */
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
@@ -76,7 +78,8 @@ public final class SessionController {
                 now.allowsOnCluster(Operation.CREATE)
                         || now.allowsAny(Operation.CREATE, ResourceKind.TOPIC),
                 isKnown ? metadata.image().clusterId() : null,
-                !connect.isEmpty());
+                !connect.isEmpty(),
+ !now.isUnlimited());
     }
 
     /** A user who shows nothing has no name of his own. */

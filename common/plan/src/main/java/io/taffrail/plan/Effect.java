@@ -1,0 +1,141 @@
+package io.taffrail.plan;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A consequence of a plan, as the dashboard and the command line show it.
+ *
+ * @param isLoss whether records or offsets are deleted, or can be
+ */
+public record Effect(String text, boolean isLoss) {
+
+    private static final int NAMES_MAX = 10;
+    private static final long HOUR_MS = 3_600_000;
+    private static final Pattern POLICY = Pattern.compile("(log\\.)?cleanup\\.policy");
+    private static final Pattern LIMIT = Pattern.compile("(log\\.)?retention\\.(ms|bytes)");
+
+    public static Effect note(String text) {
+        return new Effect(text, false);
+    }
+
+    /**
+     * A change of a setting's effective value.
+     *
+     * @param name a retention time must be the one in milliseconds
+     * @param where such as {@code " on broker 1"}, or empty
+     */
+    public static List<Effect> ofSetting(String name, String where, String before, String after) {
+        if (before.strip().equals(after.strip())) {
+            return List.of(
+                    note("%s stays %s%s: this change has no effect on it.".formatted(name, value(name, before), where)));
+        }
+        Effect change =
+                note("%s changes from %s to %s%s.".formatted(name, value(name, before), value(name, after), where));
+        return mayDeleteRecords(name, before.strip(), after.strip())
+                ? List.of(change, new Effect("This change can delete existing records. They cannot be recovered.", true))
+                : List.of(change);
+    }
+
+    /** Whether a topic keeps fewer records with the new value. */
+    public static boolean mayDeleteRecords(String name, String before, String after) {
+        if (POLICY.matcher(name).matches()) {
+            return Stream.of("delete", "compact").anyMatch(each -> after.contains(each) && !before.contains(each));
+        }
+        return LIMIT.matcher(name).matches()
+                && after.matches("\\+?\\d+")
+                && (!before.matches("\\+?\\d+") || new BigInteger(after).compareTo(new BigInteger(before)) < 0);
+    }
+
+    /**
+     * @param records in each partition of the topic; null where the count is unknown
+     */
+    public static Effect ofTopicDeletion(String topic, List<@Nullable Long> records) {
+        return new Effect(
+                "This deletes topic %s on all replicas: %s with %s. This cannot be undone."
+                        .formatted(topic, count(records.size(), "partition"), records(records)),
+                true);
+    }
+
+    /**
+     * @param records as in {@link #ofTopicDeletion}
+     */
+    public static Effect ofExpiry(String topic, List<@Nullable Long> records) {
+        return note("Older than the new retention in %s now: %s.".formatted(topic, records(records)));
+    }
+
+    public static Effect ofGroupDeletion(String group, Map<Partition, Long> offsets) {
+        List<String> topics = offsets.keySet().stream().map(Partition::topic).distinct().sorted().toList();
+        return new Effect(
+                "This deletes group %s with its committed offsets in %s%s. If consumers use this group id again, auto.offset.reset determines where they start."
+                        .formatted(group, count(offsets.size(), "partition"), topics.isEmpty() ? "" : " of " + names(topics)),
+                true);
+    }
+
+    /**
+     * Nothing if there are no readers.
+     *
+     * @param kind such as {@code consumer group}
+     * @param readers null if they are unknown
+     */
+    public static List<Effect> ofReaders(String kind, @Nullable List<String> readers) {
+        if (readers == null) {
+            return List.of(note("The affected " + kind + "s are unknown: a coordinator is not responding."));
+        }
+        return readers.isEmpty()
+                ? List.of()
+                : List.of(note("This affects %s: %s.".formatted(count(readers.size(), kind), names(readers))));
+    }
+
+    public static String count(long count, String thing) {
+        return String.format(Locale.ROOT, "%,d %s%s", count, thing, count == 1 ? "" : "s");
+    }
+
+    /** Compaction and transaction markers leave offsets without a record. */
+    private static String records(List<@Nullable Long> counts) {
+        long sum = 0;
+        int unknown = 0;
+        for (Long each : counts) {
+            sum += each == null ? 0 : each;
+            unknown += each == null ? 1 : 0;
+        }
+        List<String> parts = new ArrayList<>();
+        if (sum > 0 || unknown == 0) {
+            parts.add((sum == 0 ? "" : "up to ") + count(sum, "record"));
+        }
+        if (unknown > 0) {
+            parts.add("an unknown number of records in " + count(unknown, "unavailable partition"));
+        }
+        return String.join(", and ", parts);
+    }
+
+    private static String names(Collection<String> names) {
+        return names.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
+                + (names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : "");
+    }
+
+    private static String value(String name, String value) {
+        if (value.isEmpty()) {
+            return "an empty value";
+        }
+        if (value.equals("-1") && LIMIT.matcher(name).matches()) {
+            return "-1 (unlimited)";
+        }
+        long ms = name.endsWith(".ms") && value.matches("\\d{1,15}") ? Long.parseLong(value) : 0;
+        if (ms < HOUR_MS) {
+            return value;
+        }
+        boolean isDays = ms >= 24 * HOUR_MS;
+        double units = (double) ms / (isDays ? 24 * HOUR_MS : HOUR_MS);
+        String amount = String.format(Locale.ROOT, "%.1f", units).replaceFirst("\\.0$", "");
+        return "%s (%s %s)".formatted(value, amount, isDays ? "d" : "h");
+    }
+}

@@ -1,0 +1,211 @@
+package io.taffrail.gateway.rest.v3;
+
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.BrokerSetting;
+import io.taffrail.kernel.config.BrokerConfigs;
+import io.taffrail.kernel.config.ConfigKey;
+import io.taffrail.kernel.config.ConfigSource;
+import io.taffrail.kernel.config.ConfigValue;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.TopicConfigs;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
+import io.taffrail.kernel.metadata.NodeRole;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Effect;
+import io.taffrail.plan.Plan;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Plans changes of settings by their effective values on every broker. For one request. */
+final class ConfigPlans {
+
+    private static final String HIDDEN = "(hidden)";
+
+    private final Cluster cluster;
+    private final MetadataImage image;
+    private final Map<Integer, EffectiveConfigs> ofBrokers = new HashMap<>();
+
+    /**
+     * The effective value of a setting.
+     *
+     * @param name of its synonyms, the one in the smallest unit
+     * @param precedence the name and source that override the changed value, or null
+     */
+    private record Transition(String name, String before, String after, @Nullable String precedence) {}
+
+    ConfigPlans(Cluster cluster) {
+        this.cluster = cluster;
+        this.image = cluster.image();
+    }
+
+    Plan plan(Map<ConfigResource, List<ConfigChange>> changes) {
+        List<Map<String, @Nullable Object>> targets = new ArrayList<>();
+        Map<ConfigResource, List<Map<Transition, List<Integer>>>> all = new LinkedHashMap<>();
+        changes.forEach((resource, ofResource) -> {
+            Map<String, String> before = image.configs(resource);
+            Map<String, String> after = new HashMap<>(before);
+            ofResource.forEach(change -> after.compute(change.name(), (_, _) -> change.value()));
+            TopicImage topic = topicOf(resource);
+            for (ConfigChange change : ofResource) {
+                String name = change.name();
+                Map<Transition, List<Integer>> transitions = transitions(resource, name, after);
+                all.computeIfAbsent(resource, _ -> new ArrayList<>()).add(transitions);
+                targets.add(
+                        Plan.target(
+                                "resource_type", resource.type().name(),
+                                "resource_name", resource.name(),
+                                "topic_id", topic == null ? null : topic.id(),
+                                "name", name,
+                                "before", shown(name, before.get(name)),
+                                "after", shown(name, change.value()),
+                                "effective", transitions.keySet().stream().map(ConfigPlans::json).toList()));
+            }
+        });
+        return new Plan("alter_configs", targets).withEffects(() -> effects(all));
+    }
+
+    private static Map<String, @Nullable Object> json(Transition each) {
+        return Plan.target("name", each.name(), "before", each.before(), "after", each.after());
+    }
+
+    private @Nullable TopicImage topicOf(ConfigResource resource) {
+        return resource.type() == ConfigResource.Type.TOPIC ? image.topic(resource.name()) : null;
+    }
+
+    /** With the brokers on which each takes place. Empty for a secret or unknown setting. */
+    private Map<Transition, List<Integer>> transitions(
+            ConfigResource resource, String name, Map<String, String> overrides) {
+        boolean isOfTopic = resource.type() == ConfigResource.Type.TOPIC;
+        ConfigKey key = (isOfTopic ? TopicConfigs.all() : BrokerConfigs.all()).find(name);
+        Map<Transition, List<Integer>> found = new LinkedHashMap<>();
+        if (key == null || key.isSecret()) {
+            return found;
+        }
+        for (int broker : brokersOf(resource)) {
+            ConfigValue before;
+            ConfigValue after;
+            if (isOfTopic) {
+                EffectiveConfigs configs = cluster.configs().onBroker(broker);
+                before = configs.topicValue(resource.name(), key);
+                after = configs.topicValue(resource.name(), overrides, key);
+            } else {
+                EffectiveConfigs configs = ofBrokers.computeIfAbsent(broker, this::ofBroker);
+                before = configs.combinedValue(name);
+                after = configs.withOverrides(resource, overrides).combinedValue(name);
+            }
+            ConfigValue.Candidate first = after.candidates().getFirst();
+            boolean isOverridden =
+                    !isOfTopic
+                            && overrides.containsKey(name)
+                            && (!first.name().equals(name)
+                                    || first.source() == ConfigSource.DYNAMIC_BROKER
+                                            && resource.equals(ConfigResource.ALL_BROKERS));
+            var transition =
+                    new Transition(
+                            after.key().name(),
+                            before.value(),
+                            after.value(),
+                            isOverridden ? first.name() + " (" + ConfigChanges.source(first.source()) + ")" : null);
+            found.computeIfAbsent(transition, _ -> new ArrayList<>()).add(broker);
+        }
+        return found;
+    }
+
+    private List<Integer> brokersOf(ConfigResource resource) {
+        if (resource.type() != ConfigResource.Type.TOPIC && !resource.equals(ConfigResource.ALL_BROKERS)) {
+            return List.of(Integer.parseInt(resource.name()));
+        }
+        TopicImage topic = topicOf(resource);
+        return image.nodes().stream()
+                .filter(node -> node.role() == NodeRole.BROKER)
+                .map(NodeImage::id)
+                .filter(id -> topic == null || topic.partitions().stream().anyMatch(each -> each.hasReplica(id)))
+                .sorted()
+                .toList();
+    }
+
+    /** Only a broker knows its file. For one that does not respond, the cluster's values count. */
+    private EffectiveConfigs ofBroker(int id) {
+        NodeImage node = image.node(id);
+        if (node == null
+                || node.fenced()
+                || !(cluster.brokers().settings(id).join() instanceof Answer.Given<List<BrokerSetting>>(var settings))) {
+            return cluster.configs().onBroker(id);
+        }
+        Map<String, String> file = new HashMap<>();
+        settings.stream()
+                .flatMap(setting -> setting.candidates().stream())
+                .filter(each -> each.source() == ConfigSource.STATIC_BROKER)
+                .forEach(each -> file.put(each.name(), each.value()));
+        return new EffectiveConfigs(image, id, file);
+    }
+
+    private List<Effect> effects(Map<ConfigResource, List<Map<Transition, List<Integer>>>> all) {
+        Set<Effect> effects = new LinkedHashSet<>();
+        all.forEach((resource, settings) -> {
+            TopicImage topic = topicOf(resource);
+            String owner = topic != null && all.size() > 1 ? " for topic " + topic.name() : "";
+            for (Map<Transition, List<Integer>> transitions : settings) {
+                transitions.forEach((each, brokers) -> {
+                    String where = transitions.size() == 1 ? owner : owner + on(brokers);
+                    effects.addAll(Effect.ofSetting(each.name(), where, each.before(), each.after()));
+                    if (each.precedence() != null) {
+                        effects.add(Effect.note(each.precedence() + " takes precedence" + where + "."));
+                    }
+                    if (Effect.mayDeleteRecords(each.name(), each.before().strip(), each.after().strip())) {
+                        effects.addAll(topic == null ? inheritors(each) : losses(topic, each));
+                    }
+                });
+            }
+        });
+        return List.copyOf(effects);
+    }
+
+    private static String on(List<Integer> brokers) {
+        return (brokers.size() == 1 ? " on broker " : " on brokers ")
+                + brokers.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+
+    private List<Effect> losses(TopicImage topic, Transition change) {
+        List<Effect> effects = new ArrayList<>();
+        if (change.name().equals(TopicConfigs.RETENTION_MS)) {
+            long retentionMs = Long.parseLong(change.after().strip());
+            effects.add(Effect.ofExpiry(topic.name(), cluster.use().recordsOlderThan(topic, retentionMs)));
+        }
+        effects.addAll(cluster.use().readers(cluster, topic.name()).effects());
+        return effects;
+    }
+
+    private List<Effect> inheritors(Transition change) {
+        String name = change.name().replaceFirst("^log\\.", "");
+        List<Effect> effects =
+                new ArrayList<>(
+                        Effect.ofReaders(
+                                "topic",
+                                cluster.topics(image.clusterId()).stream()
+                                        .filter(topic -> !topic.internal())
+                                        .map(TopicImage::name)
+                                        .filter(topic -> !image.configs(ConfigResource.topic(topic)).containsKey(name))
+                                        .sorted()
+                                        .toList()));
+        if (!cluster.caller().now().isUnlimited()) {
+            effects.add(Effect.note("Topics that you may not describe are not listed."));
+        }
+        return effects;
+    }
+
+    private static @Nullable String shown(String name, @Nullable String value) {
+        ConfigKey key = BrokerConfigs.all().find(name);
+        return value != null && key != null && key.isSecret() ? HIDDEN : value;
+    }
+}

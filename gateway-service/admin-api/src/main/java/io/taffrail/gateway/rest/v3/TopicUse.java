@@ -1,0 +1,145 @@
+package io.taffrail.gateway.rest.v3;
+
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.GroupDirectory;
+import io.taffrail.gateway.link.GroupDirectory.Standing;
+import io.taffrail.gateway.link.Isolation;
+import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.link.WorkQueue;
+import io.taffrail.kernel.access.Access;
+import io.taffrail.kernel.access.Webhook;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.plan.Effect;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records and readers of a topic, for the plans that delete records.
+ *
+ * @param queues rejected if the cluster has none
+ */
+public record TopicUse(PartitionReader reader, Answer<WorkQueue.Directory> queues, Clock clock) {
+
+    /** The names that the caller may describe, in order. A list is null if it is unknown. */
+    record Readers(
+            @Nullable List<String> groups,
+            @Nullable List<String> queues,
+            @Nullable List<String> webhooks,
+            boolean areAllVisible) {
+
+        List<Effect> effects() {
+            List<Effect> effects = new ArrayList<>(Effect.ofReaders("consumer group", groups));
+            effects.addAll(Effect.ofReaders("queue", queues));
+            effects.addAll(Effect.ofReaders("webhook", webhooks));
+            if (!areAllVisible) {
+                effects.add(Effect.note("Readers that you may not describe are not listed."));
+            }
+            return effects;
+        }
+    }
+
+    Readers readers(Cluster cluster, String topic) {
+        Access access = cluster.caller().now();
+        List<String> groups = groups(cluster.groupDirectory(), topic);
+        List<String> shareGroups = shareGroups(access, topic);
+        if (shareGroups == null) {
+            return new Readers(groups, null, null, access.isUnlimited());
+        }
+        List<Webhook.Id> webhooks =
+                cluster.image().access().webhooks().keySet().stream()
+                        .filter(id -> id.topic().equals(topic))
+                        .filter(id -> access.isUnlimited() || shareGroups.contains(id.group()))
+                        .toList();
+        return new Readers(
+                groups,
+                shareGroups.stream()
+                        .filter(group -> webhooks.stream().noneMatch(id -> id.group().equals(group)))
+                        .toList(),
+                webhooks.stream().map(Webhook.Id::name).toList(),
+                access.isUnlimited());
+    }
+
+    private static @Nullable List<String> groups(GroupDirectory directory, String topic) {
+        if (!(directory.list().join() instanceof Answer.Given<List<GroupDirectory.Listed>>(var all))) {
+            return null;
+        }
+        List<String> names = new ArrayList<>();
+        List<String> listed = all.stream().map(GroupDirectory.Listed::group).toList();
+        for (Answer<Standing> response : directory.standings(listed).join().values()) {
+            switch (response) {
+                case Answer.Given<Standing>(Standing group) -> {
+                    if (reads(group, topic)) {
+                        names.add(group.description().group());
+                    }
+                }
+                case Answer.Refused<Standing>(Rejected why) -> {
+                    if (why.reason() != Rejection.GROUP_ID_NOT_FOUND
+                            && why.reason() != Rejection.GROUP_AUTHORIZATION_FAILED) {
+                        return null;
+                    }
+                }
+            }
+        }
+        return names.stream().sorted().toList();
+    }
+
+    private static boolean reads(Standing group, String topic) {
+        return Stream.concat(
+                        group.committed().keySet().stream(),
+                        group.description().members().stream().flatMap(member -> member.assigned().stream()))
+                .anyMatch(partition -> partition.topic().equals(topic));
+    }
+
+    private @Nullable List<String> shareGroups(Access access, String topic) {
+        if (!(queues instanceof Answer.Given<WorkQueue.Directory>(var directory))) {
+            return List.of();
+        }
+        return directory.list(access).join() instanceof Answer.Given<List<WorkQueue.Listed>>(var all)
+                ? all.stream()
+                        .filter(queue -> queue.topic().equals(topic))
+                        .map(WorkQueue.Listed::group)
+                        .sorted()
+                        .toList()
+                : null;
+    }
+
+    /** The number of offsets in each partition; null where it is unknown. */
+    List<@Nullable Long> records(TopicImage topic) {
+        return recordsBefore(topic, PartitionReader.LATEST);
+    }
+
+    /** The same for the records that are older than that. */
+    List<@Nullable Long> recordsOlderThan(TopicImage topic, long ageMs) {
+        return recordsBefore(topic, Math.max(0, clock.nowMs() - ageMs));
+    }
+
+    private List<@Nullable Long> recordsBefore(TopicImage topic, long timestampMs) {
+        // A request for an offline partition would wait for its timeout.
+        List<TopicPartition> online =
+                topic.partitions().stream()
+                        .filter(PartitionImage::hasLeader)
+                        .map(each -> new TopicPartition(topic.name(), each.partition()))
+                        .toList();
+        PartitionReader all = reader.of(Isolation.UNCOMMITTED);
+        Map<TopicPartition, Answer<Long>> starts = all.offsets(online, PartitionReader.EARLIEST).join();
+        Map<TopicPartition, Answer<Long>> ends = all.offsets(online, timestampMs).join();
+        List<@Nullable Long> counts = new ArrayList<>();
+        for (PartitionImage each : topic.partitions()) {
+            var partition = new TopicPartition(topic.name(), each.partition());
+            counts.add(
+                    starts.get(partition) instanceof Answer.Given<Long>(Long start)
+                                    && ends.get(partition) instanceof Answer.Given<Long>(Long end)
+                            ? Long.valueOf(Math.max(0, end - start))
+                            : null);
+        }
+        return counts;
+    }
+}

@@ -1,0 +1,11 @@
+import type { Effect } from "../api/plan";
+import { Notice } from "./Panel";
+
+/** What the server says that a plan will do. */
+export function Effects({ effects }: { effects: Effect[] }) {
+  return (
+    <div data-effects>
+      {effects.map(({ text, is_loss: isLoss }) => (isLoss ? <Notice key={text}>{text}</Notice> : <p key={text}>{text}</p>))}
+    </div>
+  );
+}
