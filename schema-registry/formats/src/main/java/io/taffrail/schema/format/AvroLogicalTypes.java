@@ -145,7 +145,8 @@ final class AvroLogicalTypes {
     /** A decimal number: its digits as an integer in bytes; the scale is in the schema. */
     static final class Decimal extends AvroType {
 
-        private static final Pattern FRACTION = Pattern.compile("[+-]?\\d+\\.\\d+");
+        private static final Pattern FRACTION =
+                Pattern.compile("[+-]?(\\d++\\.\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
 
         private final int precision;
         private final int scale;

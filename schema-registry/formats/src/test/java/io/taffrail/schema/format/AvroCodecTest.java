@@ -9,6 +9,7 @@ import io.taffrail.schema.format.RecordCodec.Unions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericDatumReader;
@@ -190,6 +191,11 @@ class AvroCodecTest {
         assertThatThrownBy(() -> wide.encode(json, 0, json.length, 0, Unions.TAGGED))
                 .hasMessageContaining("without quotes")
                 .hasMessageContaining("8253722.13");
+        for (String other : List.of("\".5\"", "\"5.\"", "\"1.e1\"")) {
+            byte[] text = other.getBytes(UTF_8);
+            assertThatThrownBy(() -> wide.encode(text, 0, text.length, 0, Unions.TAGGED))
+                    .hasMessageContaining("without quotes");
+        }
     }
 
     @ParameterizedTest
