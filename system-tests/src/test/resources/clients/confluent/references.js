@@ -32,7 +32,7 @@ async function exchange(topic, serialized, deserialize) {
   await request(path, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(order) })
 
   assert.deepEqual((await request(`${path}?from=earliest`)).records[0].value, order)
-  const stored = (await request(`${path}?from=earliest&value_format=base64`)).records[1].value
+  const stored = (await request(`${path}?from=earliest&value_format=base64`)).records[1].value.base64
   assert.deepEqual(JSON.parse(JSON.stringify(await deserialize(Buffer.from(stored, 'base64')))), order)
   console.log(topic, 'exchanged')
 }
