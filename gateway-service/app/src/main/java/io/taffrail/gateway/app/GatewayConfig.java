@@ -5,7 +5,7 @@ import io.taffrail.gateway.dashboard.OpenListeners;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.lag.LagLimits;
 import io.taffrail.gateway.produce.ProducerLimits;
-import io.taffrail.gateway.rest.ConnectionBound;
+import io.taffrail.gateway.rest.connection.ConnectionBound;
 import io.taffrail.gateway.stream.FeedLimits;
 import io.taffrail.gateway.ws.SocketLimits;
 import io.taffrail.kernel.config.SettingsReview;

@@ -8,7 +8,7 @@ import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.RequestMemoryMeters;
 import io.taffrail.gateway.memory.Spool;
 import io.taffrail.gateway.produce.BatchingProducer;
-import io.taffrail.gateway.rest.HttpStreams;
+import io.taffrail.gateway.rest.connection.HttpStreams;
 import io.taffrail.gateway.stream.SharedFetches;
 import io.taffrail.gateway.stream.Subscriptions;
 import io.taffrail.gateway.ws.CloseReason;

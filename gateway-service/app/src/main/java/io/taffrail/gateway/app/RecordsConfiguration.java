@@ -1,6 +1,5 @@
 package io.taffrail.gateway.app;
 
-import io.taffrail.gateway.rest.v3.TopicUse;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.taffrail.gateway.app.signin.SignIn;
@@ -26,15 +25,16 @@ import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.ConditionalProducer;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.gateway.queue.QueueServices;
-import io.taffrail.gateway.rest.HttpStreams;
-import io.taffrail.gateway.rest.KeyedSender;
-import io.taffrail.gateway.rest.PeerClient;
 import io.taffrail.gateway.rest.TopicsServlet;
-import io.taffrail.gateway.rest.WebhookEndpoint;
-import io.taffrail.gateway.rest.WritePipeline;
+import io.taffrail.gateway.rest.connection.HttpStreams;
+import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.rest.v2.ConsumersServlet;
 import io.taffrail.gateway.rest.v3.Cluster;
 import io.taffrail.gateway.rest.v3.RecordsController;
+import io.taffrail.gateway.rest.v3.TopicUse;
+import io.taffrail.gateway.rest.webhook.WebhookEndpoint;
+import io.taffrail.gateway.rest.write.KeyedSender;
+import io.taffrail.gateway.rest.write.WritePipeline;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.SharedFetches;
 import io.taffrail.gateway.stream.Subscriptions;

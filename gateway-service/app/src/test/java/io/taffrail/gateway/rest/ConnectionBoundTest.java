@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.FileShares;
 import io.taffrail.gateway.app.MemoryShares;
+import io.taffrail.gateway.rest.connection.ConnectionBound;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

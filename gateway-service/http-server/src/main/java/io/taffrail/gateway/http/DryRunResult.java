@@ -1,9 +1,9 @@
 package io.taffrail.gateway.http;
 
-import java.util.List;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import java.util.LinkedHashMap;
+import java.util.List;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import tools.jackson.databind.json.JsonMapper;
@@ -34,7 +34,9 @@ public final class DryRunResult extends RuntimeException {
         body.put("targets", plan.targets());
         body.put(
                 "effects",
-                effects.stream().map(each -> Plan.target("text", each.text(), "is_loss", each.isLoss())).toList());
+                effects.stream()
+                        .map(each -> Plan.target("text", each.text(), "is_loss", each.isLoss()))
+                        .toList());
         return JsonMapper.shared().writeValueAsBytes(body);
     }
 

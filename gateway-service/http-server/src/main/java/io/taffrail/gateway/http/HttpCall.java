@@ -1,6 +1,7 @@
 package io.taffrail.gateway.http;
 
 import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.json.Utf8;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.unit.DataSize;
 import org.springframework.web.context.request.RequestContextHolder;
@@ -149,6 +151,25 @@ public final class HttpCall {
     }
 
     /** A whole number within bounds, or the default. */
+    /**
+     * @param parse returns null for an invalid value
+     * @param allowed the valid values, for the error message
+     */
+    public <T> T option(
+            String name, T otherwise, Function<String, @Nullable T> parse, String allowed) {
+        String text = query(name);
+        T value = text == null ? otherwise : parse.apply(text);
+        if (value == null) {
+            throw new ProblemException(
+                    Problem.badRequest("unknown " + name + "=" + text + ": use " + allowed));
+        }
+        return value;
+    }
+
+    public DataFormat dataFormat(String name) {
+        return option(name, DataFormat.AUTO, DataFormat::parse, DataFormat.NAMES);
+    }
+
     public int number(String name, int otherwise, int min, int max) {
         return (int) longNumber(name, otherwise, min, max);
     }

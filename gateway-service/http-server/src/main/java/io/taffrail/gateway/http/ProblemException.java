@@ -1,5 +1,9 @@
 package io.taffrail.gateway.http;
 
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.kernel.fault.Rejected;
+import org.jspecify.annotations.Nullable;
+
 /** Carries a problem to the servlet, which answers with it. It has no stack trace. */
 public final class ProblemException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -9,6 +13,22 @@ public final class ProblemException extends RuntimeException {
     public ProblemException(Problem problem) {
         super(problem.detail(), null, false, false);
         this.problem = problem;
+    }
+
+    /** The value of a successful result. */
+    public static <T> T orProblem(Answer<T> result) {
+        return switch (result) {
+            case Answer.Given<T> given -> given.value();
+            case Answer.Refused<T> refused ->
+                    throw new ProblemException(Problem.of(refused.rejected()));
+        };
+    }
+
+    /** Throws unless the rejection is null. */
+    public static void orProblem(@Nullable Rejected rejected) {
+        if (rejected != null) {
+            throw new ProblemException(Problem.of(rejected));
+        }
     }
 
     public Problem problem() {

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.ws;
 
-import io.taffrail.gateway.rest.ConnectionBound;
+import io.taffrail.gateway.rest.connection.ConnectionBound;
 
 /**
  * The bounds of WebSockets.

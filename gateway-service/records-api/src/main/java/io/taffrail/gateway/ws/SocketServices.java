@@ -5,7 +5,7 @@ import io.taffrail.gateway.access.TokenSignIn;
 import io.taffrail.gateway.consume.GroupServices;
 import io.taffrail.gateway.lag.LagWatch;
 import io.taffrail.gateway.queue.QueueServices;
-import io.taffrail.gateway.rest.WritePipeline;
+import io.taffrail.gateway.rest.write.WritePipeline;
 import io.taffrail.gateway.stream.Subscriptions;
 import io.taffrail.gateway.transaction.Admission;
 import io.taffrail.gateway.transaction.TransactionPool;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.memory.Spool;
-import io.taffrail.gateway.rest.ConnectionBound;
+import io.taffrail.gateway.rest.connection.ConnectionBound;
 import io.taffrail.gateway.stream.EncodedRecords;
 import io.taffrail.gateway.stream.ReadWindow;
 import io.taffrail.kernel.runtime.Clock;

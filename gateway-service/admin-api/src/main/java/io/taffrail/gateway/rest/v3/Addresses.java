@@ -1,7 +1,7 @@
 package io.taffrail.gateway.rest.v3;
 
 import io.taffrail.gateway.origin.ClientAddress;
-import io.taffrail.gateway.rest.PathSegment;
+import io.taffrail.gateway.rest.peer.PathSegment;
 import io.taffrail.gateway.rest.v3.Resources.Link;
 import io.taffrail.gateway.rest.v3.Resources.ListMetadata;
 import io.taffrail.gateway.rest.v3.Resources.Metadata;

@@ -9,6 +9,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.rest.v3.OperationResources.DeletedRecords;
+import io.taffrail.gateway.rest.v3.OperationResources.PlanEffect;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
@@ -17,6 +18,7 @@ import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.PurgePlan;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -99,7 +101,14 @@ public final class RecordDeletionController {
                 plan.records(),
                 plan.ranges().stream().map(RecordDeletionController::resource).toList(),
                 plan.ranges().isEmpty() ? null : plan.position().toString(),
-                planId);
+                planId,
+                planRequest.isDryRun() && plan.records() > 0 ? readers(name) : List.of());
+    }
+
+    private List<PlanEffect> readers(String topic) {
+        return cluster.use().readers(cluster, topic).effects().stream()
+                .map(effect -> new PlanEffect(effect.text(), effect.isLoss()))
+                .toList();
     }
 
     private void requirePurgeable(TopicImage topic) {

@@ -4,10 +4,10 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.produce.NewRecord;
-import io.taffrail.gateway.rest.ReportFormat;
-import io.taffrail.gateway.rest.ReportWindow;
-import io.taffrail.gateway.rest.RequestSchemas.Chosen;
 import io.taffrail.gateway.rest.v3.RecordBody.DataType;
+import io.taffrail.gateway.rest.write.ReportFormat;
+import io.taffrail.gateway.rest.write.ReportWindow;
+import io.taffrail.gateway.rest.write.RequestSchemas.Chosen;
 import org.jspecify.annotations.Nullable;
 
 /** The report of version 3 for each record: its place in the log, or an error. */

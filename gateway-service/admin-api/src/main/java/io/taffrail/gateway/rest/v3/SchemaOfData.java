@@ -2,11 +2,11 @@ package io.taffrail.gateway.rest.v3;
 
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonObject;
-import io.taffrail.gateway.rest.RequestSchemas;
-import io.taffrail.gateway.rest.RequestSchemas.Chosen;
-import io.taffrail.gateway.rest.RequestSchemas.Named;
 import io.taffrail.gateway.rest.v3.RecordBody.DataType;
 import io.taffrail.gateway.rest.v3.RecordBody.Malformed;
+import io.taffrail.gateway.rest.write.RequestSchemas;
+import io.taffrail.gateway.rest.write.RequestSchemas.Chosen;
+import io.taffrail.gateway.rest.write.RequestSchemas.Named;
 import io.taffrail.schema.SchemaType;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,7 @@
 package io.taffrail.gateway.dashboard.rest;
 
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+
 import io.taffrail.gateway.dashboard.Channel;
 import io.taffrail.gateway.dashboard.Dashboard;
 import io.taffrail.gateway.http.HttpCall;
@@ -32,11 +34,7 @@ public final class BlockingViews {
      */
     <T> T get(Channel channel, Class<T> view) {
         try {
-            return switch (view(channel).get(WAIT_S_MAX, TimeUnit.SECONDS)) {
-                case Answer.Given<?> given -> view.cast(given.value());
-                case Answer.Refused<?> refused ->
-                        throw new ProblemException(Problem.of(refused.rejected()));
-            };
+            return view.cast(orProblem(view(channel).get(WAIT_S_MAX, TimeUnit.SECONDS)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ProblemException(Problem.overloaded("the gateway is shutting down"));

@@ -1,12 +1,12 @@
 package io.taffrail.gateway.dashboard.rest;
 
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.canary.DrillReport;
 import io.taffrail.gateway.canary.LeaderDrill;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
-import io.taffrail.gateway.http.Problem;
-import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterForUsers;
 import io.taffrail.plan.Plan;
@@ -43,10 +43,6 @@ public final class DrillController {
                                                 from,
                                                 "to_broker_id",
                                                 to)));
-        return switch (report) {
-            case Answer.Given<DrillReport> given -> given.value();
-            case Answer.Refused<DrillReport> refused ->
-                    throw new ProblemException(Problem.of(refused.rejected()));
-        };
+        return orProblem(report);
     }
 }

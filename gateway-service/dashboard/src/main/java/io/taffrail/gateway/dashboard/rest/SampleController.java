@@ -1,5 +1,7 @@
 package io.taffrail.gateway.dashboard.rest;
 
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.dashboard.sample.KeySampler;
@@ -124,11 +126,7 @@ public final class SampleController {
 
     private static <T> T answer(Callable<Answer<T>> question, String topic) {
         try {
-            return switch (question.call()) {
-                case Answer.Given<T> given -> given.value();
-                case Answer.Refused<T> refused ->
-                        throw new ProblemException(Problem.of(refused.rejected()));
-            };
+            return orProblem(question.call());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ProblemException(Problem.overloaded("the gateway is shutting down"));

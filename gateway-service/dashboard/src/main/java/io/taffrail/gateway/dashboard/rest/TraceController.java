@@ -1,5 +1,7 @@
 package io.taffrail.gateway.dashboard.rest;
 
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -11,11 +13,9 @@ import io.taffrail.gateway.dashboard.trace.RecordTracer;
 import io.taffrail.gateway.dashboard.trace.TraceViews;
 import io.taffrail.gateway.dashboard.trace.TraceViews.Trace;
 import io.taffrail.gateway.http.HttpCall;
-import io.taffrail.gateway.http.Problem;
-import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.produce.NewRecord;
-import io.taffrail.gateway.rest.ProduceRequest;
+import io.taffrail.gateway.rest.write.ProduceRequest;
 import io.taffrail.kernel.runtime.Clock;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -72,9 +72,7 @@ public final class TraceController {
                             record,
                             receivedNs,
                             trace -> write(response, trace));
-            if (answer instanceof Answer.Refused<Trace> refused) {
-                throw new ProblemException(Problem.of(refused.rejected()));
-            }
+            orProblem(answer);
         }
     }
 

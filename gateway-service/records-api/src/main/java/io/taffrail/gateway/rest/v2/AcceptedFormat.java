@@ -4,7 +4,7 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.DataFormat;
-import io.taffrail.gateway.rest.ProxyFormats;
+import io.taffrail.gateway.rest.read.ProxyFormats;
 import java.util.Locale;
 import java.util.regex.Pattern;
 

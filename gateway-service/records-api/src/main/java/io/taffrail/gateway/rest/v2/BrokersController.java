@@ -1,10 +1,9 @@
 package io.taffrail.gateway.rest.v2;
 
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+
 import io.swagger.v3.oas.annotations.tags.Tag;
-import io.taffrail.gateway.http.Problem;
-import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.ProxyErrors;
-import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -28,12 +27,7 @@ public final class BrokersController {
             path = "/brokers",
             produces = {ProxyErrors.MEDIA_TYPE, "application/json"})
     Map<String, List<Integer>> brokers() {
-        MetadataImage image =
-                switch (cluster.known()) {
-                    case Answer.Given<MetadataImage> given -> given.value();
-                    case Answer.Refused<MetadataImage> refused ->
-                            throw new ProblemException(Problem.of(refused.rejected()));
-                };
+        MetadataImage image = orProblem(cluster.known());
         return Map.of("brokers", image.brokers().stream().map(NodeImage::id).toList());
     }
 }

@@ -13,7 +13,6 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.GroupCalls.Position;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.gateway.rest.ProxyTopics;
 import io.taffrail.gateway.rest.v2.ConsumerBody.Commit;
 import io.taffrail.gateway.rest.v2.ConsumerBody.Entry;
 import io.taffrail.gateway.rest.v2.ConsumerBody.Partitions;

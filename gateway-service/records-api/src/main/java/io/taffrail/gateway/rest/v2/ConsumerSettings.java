@@ -11,7 +11,7 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.DataFormat;
 import io.taffrail.gateway.link.Isolation;
-import io.taffrail.gateway.rest.ProxyFormats;
+import io.taffrail.gateway.rest.read.ProxyFormats;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

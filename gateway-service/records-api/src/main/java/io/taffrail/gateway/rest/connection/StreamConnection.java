@@ -1,0 +1,228 @@
+package io.taffrail.gateway.rest.connection;
+
+import io.taffrail.gateway.body.Body;
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.IncompleteAnswer;
+import io.taffrail.gateway.tomcat.ChunkedOutput;
+import io.taffrail.gateway.tomcat.ReleasableBuffers;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.WebConnection;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.apache.coyote.http11.upgrade.InternalHttpUpgradeHandler;
+import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
+import org.apache.tomcat.util.net.SSLSupport;
+import org.apache.tomcat.util.net.SocketBufferHandler;
+import org.apache.tomcat.util.net.SocketEvent;
+import org.apache.tomcat.util.net.SocketWrapperBase;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The connection of an answer that stays open. Tomcat keeps 165 kB for a request until its answer
+ * is complete. So this class takes over the connection after the head of the answer, as for a
+ * WebSocket.
+ */
+public final class StreamConnection implements InternalHttpUpgradeHandler {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StreamConnection.class);
+
+    /** The body of the answer. */
+    public interface Body {
+        /**
+         * Begins to write, and returns before the end.
+         *
+         * @return completes when all is written, or with the reason why the rest is missing
+         */
+        CompletableFuture<Void> start(OutputStream out);
+
+        /** The client has gone. Any thread. */
+        void stop();
+
+        /** The client has closed its side, and may or may not still read. Any thread. */
+        default void inputEnded() {}
+
+        /**
+         * The client has accepted nothing for minutes, but may still be reading its buffers.
+         *
+         * @throws IOException to end the response
+         */
+        void stalled() throws IOException;
+
+        /**
+         * Sends all of it on the calling thread.
+         *
+         * @throws IOException when the client is gone
+         */
+        default void send(OutputStream out) throws IOException {
+            try {
+                start(out).join();
+            } catch (CompletionException e) {
+                if (e.getCause() instanceof IncompleteAnswer incomplete) {
+                    throw incomplete;
+                }
+                throw new IOException(e.getCause());
+            }
+        }
+    }
+
+    private record Plan(Body body, boolean isInChunks, HttpStreams.Room room) {}
+
+    private @Nullable SocketWrapperBase<?> connection;
+    private @Nullable Plan plan;
+    private @Nullable ChunkedOutput output;
+
+    /**
+     * Sends the head of the answer, and the body once Tomcat has released the request.
+     *
+     * @param room is given back when the body has ended
+     */
+    static void answer(HttpCall call, Body body, HttpStreams.Room room) throws IOException {
+        boolean isInChunks = call.request().getProtocol().equals("HTTP/1.1");
+        call.response().setHeader("Connection", "close");
+        if (isInChunks) {
+            call.response().setHeader("Transfer-Encoding", "chunked");
+        }
+        try {
+            call.response().flushBuffer();
+            call.request().upgrade(StreamConnection.class).plan = new Plan(body, isInChunks, room);
+        } catch (IOException e) {
+            room.close();
+            throw e;
+        } catch (ServletException e) {
+            room.close();
+            throw new IOException(e);
+        }
+    }
+
+    /** An HTTP/2 connection carries many answers, so it cannot be taken over. */
+    public static boolean isPossible(HttpCall call) {
+        return call.request().getProtocol().startsWith("HTTP/1.");
+    }
+
+    @Override
+    public void setSocketWrapper(SocketWrapperBase<?> wrapper) {
+        this.connection = wrapper;
+    }
+
+    @Override
+    public void init(WebConnection webConnection) {
+        SocketWrapperBase<?> wrapper = connection;
+        Plan prepared = plan;
+        if (wrapper == null || prepared == null) {
+            throw new IllegalStateException("the connection was taken over before it was prepared");
+        }
+        // Tomcat does not see these writes, so it would time out a client that is reading.
+        wrapper.setWriteTimeout(-1);
+        var out = new ChunkedOutput(wrapper, prepared.isInChunks(), prepared.body()::stalled);
+        output = out;
+        start(prepared.body(), out)
+                .whenCompleteAsync(
+                        (_, failure) -> {
+                            try {
+                                if (failure == null) {
+                                    out.close();
+                                }
+                            } catch (IOException e) {
+                                // The client has gone, so the failure cannot be reported.
+                            } finally {
+                                wrapper.close();
+                                prepared.room().close();
+                            }
+                        },
+                        // The last chunk may wait for the client, and a member's body ends on the
+                        // shared loop.
+                        Thread::startVirtualThread);
+    }
+
+    private static CompletableFuture<Void> start(Body body, OutputStream out) {
+        try {
+            return body.start(out);
+        } catch (RuntimeException e) {
+            LOG.error("a stream failed", e);
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    @Override
+    public SocketState upgradeDispatch(SocketEvent event) {
+        return switch (event) {
+            case OPEN_READ -> passOver();
+            case OPEN_WRITE -> {
+                wakeWriter();
+                yield SocketState.UPGRADED;
+            }
+            case CONNECT_FAIL -> SocketState.UPGRADED;
+            case STOP, DISCONNECT, ERROR, TIMEOUT -> end();
+        };
+    }
+
+    /**
+     * Further input is dropped. A client that closes its side may still read, so only a write shows
+     * whether it is there.
+     */
+    private SocketState passOver() {
+        SocketWrapperBase<?> wrapper = connection;
+        try {
+            while (wrapper != null && wrapper.isReadyForRead()) {
+                SocketBufferHandler buffers = wrapper.getSocketBufferHandler();
+                buffers.configureReadBufferForRead();
+                ByteBuffer input = buffers.getReadBuffer();
+                input.position(input.limit());
+            }
+            if (wrapper != null
+                    && wrapper.getSocketBufferHandler() instanceof ReleasableBuffers buffers) {
+                buffers.releaseInput();
+            }
+            return SocketState.UPGRADED;
+        } catch (EOFException e) {
+            Plan prepared = plan;
+            if (prepared != null) {
+                prepared.body().inputEnded();
+            }
+            return SocketState.SUSPENDED;
+        } catch (IOException e) {
+            return end();
+        }
+    }
+
+    private void wakeWriter() {
+        if (output != null) {
+            output.wake();
+        }
+    }
+
+    private SocketState end() {
+        wakeWriter();
+        Plan prepared = plan;
+        if (prepared != null) {
+            prepared.body().stop();
+        }
+        return SocketState.CLOSED;
+    }
+
+    @Override
+    public void destroy() {
+        var _ = end();
+    }
+
+    @Override
+    public void pause() {
+        // A gateway that stops ends all streams by itself.
+    }
+
+    @Override
+    public void timeoutAsync(long now) {
+        // No asynchronous I/O of Tomcat's is used, so none can time out.
+    }
+
+    @Override
+    public void setSslSupport(SSLSupport sslSupport) {
+        // Nothing here asks for the TLS session.
+    }
+}

@@ -1,0 +1,385 @@
+package io.taffrail.gateway.rest.queue;
+
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.PlanRequest;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.JsonFields;
+import io.taffrail.gateway.json.JsonObject;
+import io.taffrail.gateway.link.ClusterAdmin;
+import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
+import io.taffrail.gateway.link.WorkQueue;
+import io.taffrail.gateway.queue.DeadLetterCopies;
+import io.taffrail.gateway.queue.QueueCreation;
+import io.taffrail.gateway.queue.QueueServices;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.config.DeadLetterRights;
+import io.taffrail.kernel.config.EffectiveConfigs;
+import io.taffrail.kernel.config.GroupConfigs;
+import io.taffrail.kernel.config.ShareConfigs;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.QueueStateTopic;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Plan;
+import io.taffrail.protocol.wire.QueueCounts;
+import io.taffrail.protocol.wire.QueueResult;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Lists, describes, configures and deletes queues. */
+public final class QueueAdministration {
+
+    /** No topic can have this name. */
+    private static final String ALL_TOPICS = "*";
+
+    private static final long METADATA_WAIT_MS = 5_000;
+
+    private static final List<String> SETTINGS =
+            GroupConfigs.all().names().stream().filter(ShareConfigs::contains).sorted().toList();
+
+    private record Count(String field, ToLongFunction<QueueCounts> read) {}
+
+    private static final List<Count> COUNTS =
+            List.of(
+                    new Count("ready", QueueCounts::ready),
+                    new Count("in_flight", QueueCounts::inFlight),
+                    new Count("delayed", QueueCounts::delayed),
+                    new Count("blocked", QueueCounts::blocked),
+                    new Count("dead_lettering", QueueCounts::deadLettering),
+                    new Count("accepted", QueueCounts::accepted),
+                    new Count("dead_lettered", QueueCounts::deadLettered),
+                    new Count("discarded", QueueCounts::discarded),
+                    new Count("lost_offsets", QueueCounts::lostOffsets));
+
+    private final QueueServices services;
+
+    public QueueAdministration(QueueServices services) {
+        this.services = services;
+    }
+
+    /** The changes in the body of a PUT request. A null value restores the default. */
+    public static List<ConfigChange> changes(JsonFields body) {
+        JsonObject configs = body.only("a queue", Set.of("configs")).get("configs");
+        List<ConfigChange> changes = new ArrayList<>();
+        if (configs == null) {
+            return changes;
+        }
+        if (!configs.isObject()) {
+            throw JsonFields.wrong(configs, "an object such as {\"share.paused\":true}");
+        }
+        for (JsonObject each = configs.object(); each.next(); ) {
+            if (!SETTINGS.contains(each.name())) {
+                throw new IllegalArgumentException(
+                        each.name()
+                                + " is not a queue setting: use "
+                                + String.join(", ", SETTINGS));
+            }
+            changes.add(new ConfigChange(each.name(), each.isNull() ? null : each.text()));
+        }
+        return changes;
+    }
+
+    void list(HttpCall call, String topic) throws IOException {
+        if (topic.equals(ALL_TOPICS)) {
+            orProblem(call.caller().end());
+        } else {
+            call.require(Operation.DESCRIBE, ResourceKind.TOPIC, topic);
+            orProblem(services.metadata().topic(topic));
+        }
+        List<WorkQueue.Listed> found =
+                all(call).stream()
+                        .filter(each -> topic.equals(ALL_TOPICS) || each.topic().equals(topic))
+                        .toList();
+        var counts =
+                found.stream()
+                        .map(each -> queue(call, each.topic(), each.group()).counts())
+                        .toList();
+        List<Object> queues = new ArrayList<>();
+        for (int i = 0; i < found.size(); i++) {
+            WorkQueue.Listed each = found.get(i);
+            queues.add(summary(each.topic(), each.group(), orProblem(counts.get(i).join())));
+        }
+        send(call, 200, Map.of("queues", queues));
+    }
+
+    void describe(HttpCall call, String topic, String group) throws IOException {
+        var _ = authorize(call, topic, Operation.DESCRIBE);
+        send(call, 200, details(call, topic, group, existing(call, topic, group)));
+    }
+
+    void put(HttpCall call, String topic, String group, List<ConfigChange> requested)
+            throws IOException {
+        TopicImage found = authorize(call, topic, Operation.READ);
+        WorkQueue queue = queue(call, topic, group);
+        orProblem(QueueStateTopic.unsupported(services.metadata().image()));
+        var creation = new QueueCreation(services, call.caller().now().caller());
+        if (!requested.isEmpty()) {
+            call.require(Operation.ALTER_CONFIGS, ResourceKind.GROUP, group);
+        }
+        ConfigResource resource = ConfigResource.group(group);
+        Map<String, String> before = services.metadata().image().configs(resource);
+        List<ConfigChange> changes =
+                DeadLetterCopies.addTo(requested, services.metadata().image(), group);
+        Supplier<List<ConfigChange>> withDefaults =
+                () -> {
+                    List<ConfigChange> all = new ArrayList<>(changes);
+                    all.addAll(orProblem(creation.defaults(queue, topic, group, changes)));
+                    return all;
+                };
+        if (DeadLetterCopies.areSpecified(requested)
+                && !before.containsKey(ShareConfigs.DEAD_LETTER_TOPIC)) {
+            // The copies may go to the default topic.
+            authorizeDeadLetters(call, services.metadata().image(), group, withDefaults.get());
+        }
+        ClusterAdmin admin = services.cluster().admin(call.caller().now());
+        PlanRequest.of(call.request())
+                .confirm(
+                        () ->
+                                plan(
+                                        found,
+                                        group,
+                                        orProblem(queue.exists().join()),
+                                        withDefaults.get(),
+                                        before),
+                        () -> {
+                            if (!changes.isEmpty()) {
+                                orProblem(admin.alterConfigs(resource, changes, true).join());
+                            }
+                        });
+        if (!changes.isEmpty()) {
+            orProblem(admin.alterConfigs(resource, changes).join());
+            // It times out only if another request has changed the same setting, or metadata lags.
+            var _ =
+                    services.metadata()
+                            .await(
+                                    image -> isApplied(changes, image.configs(resource)),
+                                    METADATA_WAIT_MS)
+                            .join();
+        }
+        List<QueueResult> partitions = orProblem(queue.counts().join());
+        boolean isNew = isAbsent(partitions);
+        if (!isUnavailable(call, topic, group, partitions)) {
+            orProblem(creation.create(queue, topic, group, changes));
+            partitions = orProblem(queue.counts().join());
+        }
+        send(call, isNew ? 201 : 200, details(call, topic, group, partitions));
+    }
+
+    /** Whether the queue exists, but some of its partitions do not respond. */
+    private boolean isUnavailable(
+            HttpCall call, String topic, String group, List<QueueResult> partitions) {
+        return QueueResult.firstError(partitions) != null
+                && partitions.stream()
+                        .noneMatch(each -> each.hasFailedWith(Rejection.GROUP_ID_NOT_FOUND))
+                && (partitions.stream().anyMatch(each -> each.counts() != null)
+                        || isListed(call, topic, group));
+    }
+
+    private boolean isListed(HttpCall call, String topic, String group) {
+        return all(call).stream()
+                .anyMatch(each -> each.topic().equals(topic) && each.group().equals(group));
+    }
+
+    /** For changes that the gateway stores with its own permissions. */
+    public static void authorizeDeadLetters(
+            HttpCall call, MetadataImage image, String group, List<ConfigChange> changes) {
+        Map<String, @Nullable String> values = new HashMap<>();
+        changes.forEach(each -> values.put(each.name(), each.value()));
+        String written = DeadLetterRights.writtenAfter(image, group, values);
+        if (written != null) {
+            call.require(Operation.WRITE, ResourceKind.TOPIC, written);
+        }
+    }
+
+    private static boolean isApplied(List<ConfigChange> changes, Map<String, String> stored) {
+        return changes.stream()
+                .allMatch(each -> {
+                    String wanted = each.value();
+                    String value = stored.get(each.name());
+                    var catalogue = GroupConfigs.all();
+                    return wanted == null || value == null
+                            ? Objects.equals(wanted, value)
+                            : catalogue
+                                    .canonical(each.name(), wanted)
+                                    .equals(catalogue.canonical(each.name(), value));
+                });
+    }
+
+    private static Plan plan(
+            TopicImage topic,
+            String group,
+            boolean exists,
+            List<ConfigChange> changes,
+            Map<String, String> before) {
+        List<Map<String, @Nullable Object>> targets = new ArrayList<>();
+        targets.add(target(topic, group));
+        targets.getFirst().put("exists", exists);
+        for (ConfigChange each : changes) {
+            targets.add(
+                    Plan.target(
+                            "name",
+                            each.name(),
+                            "before",
+                            before.get(each.name()),
+                            "after",
+                            each.value()));
+        }
+        return new Plan("put_queue", targets);
+    }
+
+    private static Map<String, @Nullable Object> target(TopicImage topic, String group) {
+        return Plan.target(
+                "topic_name", topic.name(), "topic_id", topic.id().toString(), "group", group);
+    }
+
+    void delete(HttpCall call, String topic, String group) {
+        TopicImage found = authorize(call, topic, Operation.READ);
+        var _ = existing(call, topic, group);
+        orProblem(services.metadata().image().access().queueDeletionObjection(topic, group));
+        PlanRequest.of(call.request())
+                .confirm(
+                        () -> new Plan("delete_queue", List.of(target(found, group))),
+                        () -> {
+                            if (all(call).contains(new WorkQueue.Listed(topic, group, true))) {
+                                orProblem(
+                                        new Rejected(
+                                                Rejection.NON_EMPTY_GROUP,
+                                                "group "
+                                                        + group
+                                                        + " has active members: stop them first"));
+                            }
+                        });
+        orProblem(queue(call, topic, group).delete().join());
+        call.empty(204);
+    }
+
+    /** The route table has only the permission on the group. */
+    private TopicImage authorize(HttpCall call, String topic, Operation onTopic) {
+        call.require(onTopic, ResourceKind.TOPIC, topic);
+        return orProblem(services.metadata().topic(topic));
+    }
+
+    private WorkQueue queue(HttpCall call, String topic, String group) {
+        return orProblem(services.directory()).of(topic, group, call.caller().now());
+    }
+
+    private List<WorkQueue.Listed> all(HttpCall call) {
+        MetadataImage image = orProblem(services.metadata().known());
+        orProblem(QueueStateTopic.unsupported(image));
+        return orProblem(orProblem(services.directory()).list(call.caller().now()).join());
+    }
+
+    /** A queue whose Kafka members have not fetched yet exists only at the coordinator. */
+    private List<QueueResult> existing(HttpCall call, String topic, String group) {
+        List<QueueResult> partitions = orProblem(queue(call, topic, group).counts().join());
+        if (isAbsent(partitions) && !isListed(call, topic, group)) {
+            throw new ProblemException(
+                    Problem.notFound(
+                            "topic %s has no queue %s: create it, or list the queues at /topics/%s/queues"
+                                    .formatted(topic, group, topic)));
+        }
+        return partitions;
+    }
+
+    private static boolean isAbsent(List<QueueResult> partitions) {
+        return partitions.stream()
+                .allMatch(each -> each.hasFailedWith(Rejection.GROUP_ID_NOT_FOUND));
+    }
+
+    public Map<String, @Nullable Object> summary(
+            String topic, String group, List<QueueResult> partitions) {
+        var json = new LinkedHashMap<String, @Nullable Object>();
+        json.put("topic", topic);
+        json.put("group", group);
+        json.put("paused", Boolean.parseBoolean(setting(group, ShareConfigs.PAUSED)));
+        putCounts(json, partitions);
+        json.put(
+                "has_dead_letter_topic", !setting(group, ShareConfigs.DEAD_LETTER_TOPIC).isEmpty());
+        json.put(
+                "problem",
+                partitions.stream()
+                        .map(QueueAdministration::problem)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null));
+        return json;
+    }
+
+    private static @Nullable String problem(QueueResult partition) {
+        Rejected error = partition.error();
+        QueueCounts counts = partition.counts();
+        return error != null ? error.message() : counts == null ? null : counts.problem();
+    }
+
+    public Map<String, @Nullable Object> details(
+            HttpCall call, String topic, String group, List<QueueResult> results) {
+        Map<String, @Nullable Object> json = summary(topic, group, results);
+        List<Object> partitions = new ArrayList<>();
+        for (QueueResult result : results) {
+            QueueCounts counts = result.counts();
+            var partition = new LinkedHashMap<String, @Nullable Object>();
+            partition.put("partition", partitions.size());
+            partition.put("start_offset", counts == null ? null : counts.startOffset());
+            putCounts(partition, List.of(result));
+            partition.put("problem", problem(result));
+            partitions.add(partition);
+        }
+        json.put("partitions", partitions);
+        if (call.caller().now().allows(Operation.DESCRIBE_CONFIGS, ResourceKind.GROUP, group)) {
+            Map<String, String> configs = new TreeMap<>();
+            SETTINGS.forEach(name -> configs.put(name, setting(group, name)));
+            json.put("configs", configs);
+        }
+        return json;
+    }
+
+    private String setting(String group, String name) {
+        return ShareConfigs.value(
+                EffectiveConfigs.ofCluster(services.metadata().image()), group, name);
+    }
+
+    /** A total is null unless every partition has reported its part. */
+    private void putCounts(Map<String, @Nullable Object> json, List<QueueResult> partitions) {
+        List<QueueCounts> known =
+                partitions.stream().map(QueueResult::counts).filter(Objects::nonNull).toList();
+        boolean isComplete = known.size() == partitions.size();
+        for (Count count : COUNTS) {
+            json.put(
+                    count.field(),
+                    isComplete ? known.stream().mapToLong(count.read()).sum() : null);
+        }
+        long oldestMs =
+                known.stream()
+                        .filter(each -> each.lag() > 0)
+                        .mapToLong(QueueCounts::oldestTimestampMs)
+                        .min()
+                        .orElse(-1);
+        json.put(
+                "oldest_age_ms",
+                isComplete && oldestMs >= 0
+                        ? Math.max(0, services.clock().nowMs() - oldestMs)
+                        : null);
+    }
+
+    private static void send(HttpCall call, int status, Object body) throws IOException {
+        call.response().setHeader("Cache-Control", "no-store");
+        call.json(status, JsonMapper.shared().writeValueAsBytes(body));
+    }
+}

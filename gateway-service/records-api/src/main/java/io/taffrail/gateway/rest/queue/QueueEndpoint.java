@@ -1,0 +1,325 @@
+package io.taffrail.gateway.rest.queue;
+
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+
+import io.taffrail.gateway.body.Body;
+import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.http.route.RouteMatch;
+import io.taffrail.gateway.http.route.RouteServlet;
+import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.json.JsonFault;
+import io.taffrail.gateway.json.JsonFields;
+import io.taffrail.gateway.json.JsonObject;
+import io.taffrail.gateway.json.JsonScanner;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.WorkQueue;
+import io.taffrail.gateway.memory.HeldBytes;
+import io.taffrail.gateway.memory.ReservedMemory;
+import io.taffrail.gateway.queue.QueueServices;
+import io.taffrail.gateway.queue.QueueWorker;
+import io.taffrail.gateway.queue.Settlement;
+import io.taffrail.gateway.rest.connection.HttpStreams;
+import io.taffrail.gateway.rest.read.ReadEndpoint;
+import io.taffrail.gateway.rest.read.SubscribeQuery;
+import io.taffrail.gateway.stream.Framing;
+import io.taffrail.gateway.tomcat.RequestConnection;
+import io.taffrail.kernel.access.QuotaKey;
+import io.taffrail.plan.PlanException;
+import io.taffrail.plan.Times;
+import io.taffrail.protocol.wire.GatewayFetch;
+import io.taffrail.protocol.wire.QueueCommand;
+import io.taffrail.protocol.wire.QueueResult;
+import io.taffrail.protocol.wire.WorkerSession;
+import jakarta.servlet.ServletException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The handlers of {@code /topics/{t}/queues}. */
+public final class QueueEndpoint {
+
+    private static final int BODY_BYTES_MAX = 256 * 1024;
+    private static final int REDRIVE_DEFAULT = 100;
+
+    /** Even without {@code wait}, an election or a queue that is loading is waited out. */
+    private static final long RETRY_FOR_MS = 4_000;
+
+    /** A record that no client can download must not be the only one that they are offered. */
+    private static final long FAILED_WRITE_DELAY_MS = 1_000;
+
+    private final QueueServices services;
+    private final BodyReader bodies;
+    private final HttpStreams streams;
+    private final WorkerSockets sockets;
+    private final QueueAdministration administration;
+
+    /** An interface, because the package of the WebSockets depends on this one. */
+    @FunctionalInterface
+    public interface WorkerSockets {
+        void upgradeWorker(HttpCall call, String topic, String group, QueueWorker.Options options)
+                throws IOException, ServletException;
+    }
+
+    public QueueEndpoint(
+            QueueServices services, BodyReader bodies, HttpStreams streams, WorkerSockets sockets) {
+        this.services = services;
+        this.bodies = bodies;
+        this.streams = streams;
+        this.sockets = sockets;
+        this.administration = new QueueAdministration(services);
+    }
+
+    public void addTo(RouteServlet servlet) {
+        servlet.on("queues.list", (call, path) -> administration.list(call, path.topic()));
+        servlet.on(
+                "queues.describe",
+                (call, path) -> administration.describe(call, path.topic(), path.group()));
+        servlet.on(
+                "queues.put",
+                (call, path) ->
+                        administration.put(
+                                call,
+                                path.topic(),
+                                path.group(),
+                                body(call, QueueAdministration::changes)));
+        servlet.on(
+                "queues.delete",
+                (call, path) -> administration.delete(call, path.topic(), path.group()));
+        servlet.on("queues.receive", (call, path) -> receive(call, worker(call, path)));
+        servlet.on("queues.settle", this::settle);
+        servlet.on(
+                "queues.redrive",
+                (call, path) -> redrive(call, orProblem(worker(call, path).queue())));
+        servlet.on(
+                "queues.socket",
+                (call, path) -> {
+                    // An HTTP error says more than a close code.
+                    var _ = worker(call, path);
+                    sockets.upgradeWorker(call, path.topic(), path.group(), options(call));
+                });
+    }
+
+    private QueueWorker worker(HttpCall call, RouteMatch path) {
+        return orProblem(
+                QueueWorker.open(
+                        services,
+                        call.caller(),
+                        path.topic(),
+                        path.group(),
+                        WorkerSession.UNLIMITED));
+    }
+
+    private static QueueWorker.Options options(HttpCall call) {
+        String lock = call.query("lock");
+        long lockMs;
+        try {
+            lockMs = lock == null ? QueueCommand.BY_SETTING : Times.durationMs(lock);
+        } catch (PlanException e) {
+            throw new ProblemException(Problem.badRequest("Invalid lock: " + e.getMessage()));
+        }
+        orProblem(new GatewayFetch(lockMs).objection());
+        return new QueueWorker.Options(
+                call.number("limit", QueueWorker.LIMIT_DEFAULT, 1, QueueWorker.LIMIT_MAX),
+                lockMs,
+                SubscribeQuery.encoding(call, Framing.ELEMENT));
+    }
+
+    private void receive(HttpCall call, QueueWorker worker)
+            throws IOException, InterruptedException {
+        QueueWorker.Options options = options(call);
+        int waitMs = ReadEndpoint.waitMs(call);
+        List<String> finished =
+                body(
+                        call,
+                        fields ->
+                                Settlement.receipts(fields.only("receive", Set.of("ack")), "ack"));
+        var head = new JsonBytes(64).ascii("{");
+        if (!finished.isEmpty()) {
+            var ack = new Settlement(Settlement.Kind.ACK, finished, QueueCommand.BY_SETTING, null);
+            ack.appendResults(head, orProblem(worker.settle(ack).join())).ascii(",");
+        }
+        head.ascii("\"records\":[");
+        orProblem(call.caller().overQuota(QuotaKey.CONSUMER_BYTE_RATE));
+        // A request that waits keeps the web server's buffers, like a stream over HTTP/2.
+        try (HttpStreams.Room _ = waitMs > 0 ? streams.enter(false) : () -> {}) {
+            CompletableFuture<Void> ended = services.streams().opened(worker::stop);
+            try {
+                poll(call, worker, options, waitMs, head);
+            } finally {
+                // The locks outlive the request, and this gateway.
+                var _ =
+                        worker.session()
+                                .close(WorkerSession.Step.KEEP)
+                                .thenRun(() -> ended.complete(null));
+            }
+        }
+    }
+
+    private void poll(
+            HttpCall call,
+            QueueWorker worker,
+            QueueWorker.Options options,
+            int waitMs,
+            JsonBytes head)
+            throws IOException, InterruptedException {
+        long startMs = services.stopwatchMs();
+        while (true) {
+            Answer<List<String>> result;
+            long leftMs;
+            try (HeldBytes held = services.memory().hold()) {
+                orProblem(held.reserve(QueueWorker.JSON_BYTES));
+                result =
+                        worker.receive(
+                                options.limit(),
+                                options,
+                                (records, _, _) -> {
+                                    if (waitMs > 0 && RequestConnection.isClosed()) {
+                                        return false;
+                                    }
+                                    held.append(records.array(), 0, records.size());
+                                    return true;
+                                });
+                long allowedMs =
+                        result instanceof Answer.Given<?> ? waitMs : Math.max(waitMs, RETRY_FOR_MS);
+                leftMs = startMs + allowedMs - services.stopwatchMs();
+                if (leftMs <= 0 || worker.isStopped() || !QueueWorker.isWorthRepeating(result)) {
+                    List<String> receipts = orProblem(result);
+                    held.trim();
+                    try {
+                        send(call, head, held);
+                    } catch (IOException e) {
+                        worker.giveBack(receipts, FAILED_WRITE_DELAY_MS);
+                        throw e;
+                    }
+                    return;
+                }
+            }
+            worker.awaitRetry(result, leftMs, RequestConnection::isClosed);
+            if (RequestConnection.isClosed()) {
+                // A client that has closed only its own side still reads the response.
+                call.json(200, head.ascii("]}\n").toByteArray());
+                return;
+            }
+        }
+    }
+
+    private static void send(HttpCall call, JsonBytes head, HeldBytes records) throws IOException {
+        byte[] tail = {']', '}', '\n'};
+        call.response().setStatus(200);
+        call.response().setContentType("application/json");
+        RequestConnection.declareLength(
+                call.request(), call.response(), head.size() + records.size() + tail.length);
+        OutputStream out = call.response().getOutputStream();
+        out.write(head.array(), 0, head.size());
+        records.writeTo(out);
+        out.write(tail);
+        out.flush();
+    }
+
+    private void settle(HttpCall call, RouteMatch path) throws IOException, InterruptedException {
+        QueueWorker worker = worker(call, path);
+        Settlement.Kind kind =
+                Objects.requireNonNull(Settlement.Kind.of(path.segments().getLast()));
+        Settlement asked = body(call, fields -> Settlement.parse(kind, fields, Set.of()));
+        List<QueueResult> results = orProblem(worker.settle(asked).join());
+        orProblem(asked.commonError(results));
+        JsonBytes out = asked.appendResults(new JsonBytes(256).ascii("{"), results).ascii("}\n");
+        boolean isComplete = results.stream().allMatch(each -> each.error() == null);
+        call.json(isComplete ? 200 : 207, out.toByteArray());
+    }
+
+    /**
+     * @param listsDeleted optional, because earlier command lines expect only numbers in the
+     *     response
+     */
+    private record RedriveRequest(long limit, boolean listsDeleted) {
+        static RedriveRequest of(JsonFields fields) {
+            fields.only("redrive", Set.of("limit", "list_deleted"));
+            return new RedriveRequest(
+                    fields.number("limit", REDRIVE_DEFAULT),
+                    fields.option(
+                            "list_deleted",
+                            false,
+                            Map.of("true", true, "false", false)::get,
+                            "true or false"));
+        }
+    }
+
+    private void redrive(HttpCall call, WorkQueue queue) throws IOException, InterruptedException {
+        RedriveRequest request = body(call, RedriveRequest::of);
+        long limit = request.limit();
+        if (limit < 1 || limit > QueueWorker.LIMIT_MAX) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "\"limit\" is %d: use 1 to %d"
+                                    .formatted(limit, QueueWorker.LIMIT_MAX)));
+        }
+        WorkQueue.Redriven redriven;
+        try (ReservedMemory _ =
+                orProblem(services.memory().reading().take(WorkQueue.REDRIVE_BYTES_MAX))) {
+            redriven = orProblem(queue.redrive((int) limit));
+        }
+        ObjectNode json =
+                JsonMapper.shared()
+                        .createObjectNode()
+                        .put("examined", redriven.examined())
+                        .put("redriven", redriven.redriven())
+                        .put("deleted", redriven.deleted().size())
+                        .put("postponed", redriven.postponed())
+                        .put("remaining", redriven.remaining());
+        if (request.listsDeleted()) {
+            ArrayNode records = json.putArray("deleted_records");
+            for (WorkQueue.Deleted each : redriven.deleted()) {
+                records.addObject()
+                        .put("partition", each.partition())
+                        .put("offset", each.offset())
+                        .put("dead_letter_partition", each.letterPartition())
+                        .put("dead_letter_offset", each.letterOffset());
+            }
+        }
+        call.json(200, JsonMapper.shared().writeValueAsBytes(json));
+    }
+
+    private <T> T body(HttpCall call, Function<JsonFields, T> read)
+            throws IOException, InterruptedException {
+        return body(bodies, call, read);
+    }
+
+    /** Reads a JSON object of any media type. An empty body has no fields. */
+    public static <T> T body(BodyReader bodies, HttpCall call, Function<JsonFields, T> read)
+            throws IOException, InterruptedException {
+        try (Body body = bodies.readText(call.request())) {
+            byte[] text = body.bytes();
+            if (text.length > BODY_BYTES_MAX) {
+                throw new ProblemException(
+                        Problem.tooLarge(
+                                "the body has %d bytes, but the limit is %d: split the request"
+                                        .formatted(text.length, BODY_BYTES_MAX)));
+            }
+            if (JsonScanner.skipSpace(text, 0, text.length) == text.length) {
+                return read.apply(new JsonFields(Map.of()));
+            }
+            if (!JsonObject.isObject(text, 0, text.length)) {
+                JsonFault fault = JsonFault.of(text, 0, text.length);
+                throw new IllegalArgumentException(
+                        fault == null
+                                ? "the body is not a JSON object"
+                                : "the body is not valid JSON at " + fault);
+            }
+            return read.apply(JsonFields.of(new JsonObject(text, 0, text.length)));
+        } catch (IllegalArgumentException e) {
+            throw new ProblemException(Problem.badRequest(String.valueOf(e.getMessage())));
+        }
+    }
+}

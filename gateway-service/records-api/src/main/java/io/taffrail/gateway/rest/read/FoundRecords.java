@@ -1,0 +1,168 @@
+package io.taffrail.gateway.rest.read;
+
+import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.memory.HeldBytes;
+import io.taffrail.gateway.memory.Spool;
+import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.gateway.search.Findings;
+import io.taffrail.gateway.stream.Encoding;
+import io.taffrail.gateway.stream.Framing;
+import io.taffrail.gateway.stream.RecordEncoder;
+import io.taffrail.gateway.stream.ResumeToken;
+import io.taffrail.protocol.records.BatchReader;
+import io.taffrail.protocol.records.CorruptBatchException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a search found, encoded and held until it is written to the client. A little of it is on the
+ * heap, and more outside. When the memory there is taken, it is written a little at a time, so that
+ * no search waits for the slow client of another one.
+ */
+final class FoundRecords implements Findings {
+
+    private static final int HELD_BYTES_MAX = 1024 * 1024;
+    private static final int PART_BYTES = 32 * 1024;
+    private static final int PART_BYTES_AT_REST = 4 * 1024;
+
+    private final Encoding encoding;
+    private final KnownSchemas schemas;
+    private final HeldBytes held;
+    private final ResumeToken from;
+    private JsonBytes part = new JsonBytes(PART_BYTES_AT_REST);
+    private @Nullable RecordEncoder encoder;
+    private @Nullable EventIds ids;
+    private boolean isReserved;
+    private long heldPosition;
+    private Spool.@Nullable Queue spooled;
+
+    /**
+     * @param from where the search begins
+     * @param schemas that the records may have
+     * @param held holds nothing yet; the caller closes it
+     */
+    FoundRecords(ResumeToken from, Encoding encoding, KnownSchemas schemas, HeldBytes held) {
+        this.from = from;
+        this.schemas = schemas;
+        this.encoding = encoding;
+        this.held = held;
+    }
+
+    @Override
+    public void begin(TopicPartition partition, Map<TopicPartition, Long> positions) {
+        encoder = new RecordEncoder(encoding, partition, schemas, part);
+        ids =
+                encoding.framing() == Framing.EVENT
+                        ? new EventIds(from.at(positions), partition)
+                        : null;
+    }
+
+    @Override
+    public boolean add(BatchReader record) throws CorruptBatchException {
+        if (encoder == null) {
+            throw new IllegalStateException("a record arrived before its partition was announced");
+        }
+        if (ids != null) {
+            part.raw(ids.line(record.offset() + 1));
+        }
+        encoder.encode(record);
+        if (part.size() >= PART_BYTES) {
+            isReserved = isReserved || held.reserveAtOnce(HELD_BYTES_MAX);
+            if (part.size() > HELD_BYTES_MAX) {
+                // A large record leaves the heap before the next search has its turn.
+                hold();
+                part = new JsonBytes(PART_BYTES_AT_REST);
+                encoder = null;
+                isReserved = true;
+            } else if (isReserved) {
+                hold();
+            }
+        }
+        return !isFull();
+    }
+
+    private void hold() {
+        held.append(part.array(), 0, part.size());
+        part.clear();
+    }
+
+    /** How many bytes wait for the client. */
+    long size() {
+        return held.size() + part.size();
+    }
+
+    /** Whether these must be written before there can be more. */
+    boolean isFull() {
+        return size() >= (isReserved ? HELD_BYTES_MAX : PART_BYTES);
+    }
+
+    /** Adds something that is no record. */
+    JsonBytes raw() {
+        return part;
+    }
+
+    /** Writes everything but the last {@code withoutLast} bytes, and forgets it. */
+    void writeTo(OutputStream out, int withoutLast) throws IOException {
+        if (isReserved || part.size() > 2 * PART_BYTES) {
+            hold();
+            // The client may be slow, and a record may have been large.
+            part = new JsonBytes(PART_BYTES_AT_REST);
+            encoder = null;
+            held.cut(Math.max(0, held.size() - withoutLast));
+            writeHeld(out);
+            held.close();
+            isReserved = false;
+        } else {
+            out.write(part.array(), 0, Math.max(0, part.size() - withoutLast));
+            part.clear();
+        }
+    }
+
+    /** Frees the request memory. Called from within a blocked write of {@link #writeTo}. */
+    void moveTo(Spool spool) throws IOException {
+        if (held.size() > 0) {
+            Spool.Queue rest = spool.newQueue();
+            spooled = rest;
+            copyHeld(rest::append);
+            held.close();
+        }
+    }
+
+    private void writeHeld(OutputStream out) throws IOException {
+        heldPosition = 0;
+        try {
+            copyHeld(out::write);
+            if (spooled != null) {
+                spooled.writeTo(
+                        (bytes, from, length) -> {
+                            out.write(bytes, from, length);
+                            return length;
+                        },
+                        PART_BYTES_AT_REST);
+            }
+        } finally {
+            if (spooled != null) {
+                spooled.discard();
+                spooled = null;
+            }
+        }
+    }
+
+    private void copyHeld(Target target) throws IOException {
+        byte[] bytes = new byte[(int) Math.min(held.size(), HeldBytes.FIRST_BYTES)];
+        while (heldPosition < held.size()) {
+            int length = (int) Math.min(bytes.length, held.size() - heldPosition);
+            held.copy(heldPosition, bytes, 0, length);
+            heldPosition += length;
+            target.write(bytes, 0, length);
+        }
+    }
+
+    @FunctionalInterface
+    private interface Target {
+        void write(byte[] bytes, int from, int length) throws IOException;
+    }
+}

@@ -1,0 +1,52 @@
+package io.taffrail.gateway.rest.read;
+
+import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.link.Isolation;
+import io.taffrail.gateway.search.SearchPlan;
+import io.taffrail.gateway.search.SearchProgress;
+import io.taffrail.gateway.stream.StartPosition;
+import io.taffrail.gateway.stream.StopPosition;
+import io.taffrail.gateway.stream.Subscriptions;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The end of a stream whose {@code to} is in the future. Until then, the stream reads one range
+ * after another.
+ *
+ * @param partitions empty for all, including those that are added
+ */
+record FutureEnd(Subscriptions subscriptions, List<Integer> partitions, StopPosition.Before to) {
+    private static final long POLL_MS = 250;
+
+    boolean isReached(long nowMs) {
+        return nowMs >= to.time().timestampMs();
+    }
+
+    void pause() {
+        subscriptions.fetches().reader().sleeper().sleep(POLL_MS);
+    }
+
+    /** The range that has been written since the earlier ones. Blocks. */
+    Answer<SearchPlan> nextRange(ReadRight right, SearchPlan first, SearchProgress earlier) {
+        var from = new StartPosition.At(earlier.next(), true);
+        Isolation isolation = first.isolation();
+        return subscriptions
+                .partitions(right, partitions)
+                .flatMap(all ->
+                        to.resolve(subscriptions, all, isolation)
+                                .flatMap(ends ->
+                                        subscriptions
+                                                .start(all, from, isolation)
+                                                .map(start ->
+                                                        new SearchPlan(
+                                                                start,
+                                                                ends,
+                                                                first.filter(),
+                                                                first.limit() - earlier.found(),
+                                                                first.bytesMax(),
+                                                                isolation,
+                                                                Map.of()))));
+    }
+}

@@ -1,0 +1,222 @@
+package io.taffrail.gateway.rest.read;
+
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.memory.Spool;
+import io.taffrail.gateway.stream.EncodedRecords;
+import io.taffrail.gateway.stream.FetchedChunk;
+import io.taffrail.gateway.stream.RecordSink;
+import io.taffrail.gateway.stream.ResumeToken;
+import io.taffrail.gateway.stream.Subscription;
+import io.taffrail.kernel.fault.Rejected;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Sends a subscription down an HTTP response, as NDJSON or as server-sent events. Records are put
+ * together first, up to a bound, and written when the subscription holds none: writing blocks while
+ * the client does not read.
+ */
+final class HttpStreamSink implements RecordSink {
+
+    private static final int IDLE_BEATS = 15;
+    private static final byte[] LINE_BEAT = {'\n'};
+    private static final byte[] EVENT_BEAT = ":hb\n\n".getBytes(StandardCharsets.US_ASCII);
+
+    private static final int WAITING_BYTES_MAX = 64 * 1024;
+    private static final int WAITING_BYTES_AT_REST = 1024;
+
+    /** More than this waits in the spool, so that a stalled client holds little of the heap. */
+    private static final int UNSPOOLED_BYTES_MAX = 4 * 1024;
+
+    private final OutputStream out;
+    private final Spool.Queue spooled;
+    private final boolean isEvents;
+    private JsonBytes waiting = new JsonBytes(WAITING_BYTES_AT_REST);
+    private int idleSeconds;
+
+    HttpStreamSink(OutputStream out, boolean isEvents, Spool spool) {
+        this.spooled = spool.newQueue();
+        this.out = out;
+        this.isEvents = isEvents;
+    }
+
+    @Override
+    public boolean hasRoom() throws IOException {
+        try {
+            spooled.writeTo(this::write, UNSPOOLED_BYTES_MAX);
+        } catch (IOException | RuntimeException e) {
+            spooled.discard();
+            throw e;
+        }
+        out.write(waiting.array(), 0, waiting.size());
+        waiting.clear();
+        return true;
+    }
+
+    @Override
+    public int records(
+            FetchedChunk chunk, EncodedRecords records, int from, int to, Subscription resume)
+            throws IOException {
+        if (spooled.size() >= WAITING_BYTES_MAX) {
+            return from;
+        }
+        idleSeconds = 0;
+        if (!isEvents) {
+            add(records.bytes(), records.start(from), records.length(from, to));
+            return to;
+        }
+        // Each event carries the whole position, since the browser remembers only the last id.
+        var ids = new EventIds(resume.resumeToken(), chunk.partition());
+        for (int i = from; i < to; i++) {
+            // With many partitions, the ids are far larger than the records.
+            if (spooled.size() >= WAITING_BYTES_MAX) {
+                return i;
+            }
+            long next = i + 1 < to ? chunk.offset(i + 1) : ids.ownNextOffset();
+            byte[] id = ids.line(next);
+            add(id, 0, id.length);
+            add(records.bytes(), records.start(i), records.length(i, i + 1));
+        }
+        return to;
+    }
+
+    private void add(byte[] bytes, int from, int length) throws IOException {
+        if (waiting.size() + length <= UNSPOOLED_BYTES_MAX) {
+            waiting.raw(bytes, from, length);
+        } else {
+            spooled.append(waiting.array(), 0, waiting.size());
+            waiting.clear();
+            spooled.append(bytes, from, length);
+        }
+    }
+
+    private int write(byte[] bytes, int from, int length) throws IOException {
+        out.write(bytes, from, length);
+        return length;
+    }
+
+    @Override
+    public void moved(Subscription resume) throws IOException {
+        if (isEvents) {
+            waiting.ascii("id: " + resume.resumeToken() + "\nevent: moved\ndata: {}\n\n");
+            flush();
+        }
+    }
+
+    @Override
+    public void caughtUp() throws IOException {
+        if (isEvents) {
+            waiting.ascii("event: caught_up\ndata: {}\n\n");
+            flush();
+        }
+    }
+
+    @Override
+    public void skipped(TopicPartition partition, long count) throws IOException {
+        notice(
+                "skipped",
+                new JsonBytes(64)
+                        .ascii(",\"topic\":")
+                        .string(partition.topic())
+                        .ascii(",\"partition\":")
+                        .number(partition.partition())
+                        .ascii(",\"count\":")
+                        .number(count));
+    }
+
+    @Override
+    public void reset(TopicPartition partition, long fromOffset, long toOffset) throws IOException {
+        reset("out_of_range", partition, fromOffset, toOffset);
+    }
+
+    @Override
+    public void recreated(TopicPartition partition, long fromOffset, long toOffset)
+            throws IOException {
+        reset("topic_recreated", partition, fromOffset, toOffset);
+    }
+
+    /**
+     * Lets a client resume that is disconnected before its next record; sent with the next flush.
+     */
+    void position(ResumeToken position) {
+        if (isEvents) {
+            waiting.ascii("id: " + position + "\n\n");
+        }
+    }
+
+    @Override
+    public void restarted(TopicPartition partition, Subscription resume) throws IOException {
+        position(resume.resumeToken());
+        flush();
+    }
+
+    private void reset(String reason, TopicPartition partition, long fromOffset, long toOffset)
+            throws IOException {
+        notice(
+                "reset",
+                new JsonBytes(96)
+                        .ascii(",\"reason\":")
+                        .string(reason)
+                        .ascii(",\"topic\":")
+                        .string(partition.topic())
+                        .ascii(",\"partition\":")
+                        .number(partition.partition())
+                        .ascii(",\"from\":")
+                        .number(fromOffset)
+                        .ascii(",\"to\":")
+                        .number(toOffset));
+    }
+
+    @Override
+    public void refused(Rejected rejected) throws IOException {
+        var members = new JsonBytes(128).ascii(",\"error\":");
+        Problem.of(rejected).appendError(members);
+        notice("error", members);
+    }
+
+    @Override
+    public void tooSlow() throws IOException {
+        notice(
+                "error",
+                new JsonBytes(96)
+                        .ascii(",\"error\":{\"error_code\":410,\"message\":")
+                        .string("the client is reading too slowly and requested on_slow=close")
+                        .raw((byte) '}'));
+    }
+
+    @Override
+    public void flush() throws IOException {
+        var _ = hasRoom();
+        out.flush();
+        if (waiting.array().length > WAITING_BYTES_AT_REST) {
+            waiting = new JsonBytes(WAITING_BYTES_AT_REST);
+        }
+    }
+
+    @Override
+    public void idle() throws IOException {
+        idleSeconds++;
+        if (idleSeconds >= IDLE_BEATS) {
+            idleSeconds = 0;
+            waiting.raw(isEvents ? EVENT_BEAT : LINE_BEAT);
+            flush();
+        }
+    }
+
+    @Override
+    public boolean hasSignsOfLife() {
+        return true;
+    }
+
+    private void notice(String type, JsonBytes members) throws IOException {
+        if (isEvents) {
+            waiting.ascii("event: ").ascii(type).ascii("\ndata: ");
+        }
+        waiting.ascii("{\"type\":\"").ascii(type).raw((byte) '"');
+        waiting.raw(members.array(), 0, members.size()).ascii(isEvents ? "}\n\n" : "}\n");
+        flush();
+    }
+}

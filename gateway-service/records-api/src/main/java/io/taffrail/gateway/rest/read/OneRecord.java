@@ -1,0 +1,157 @@
+package io.taffrail.gateway.rest.read;
+
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.link.Isolation;
+import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.link.ReadCursor;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.memory.HeldBytes;
+import io.taffrail.gateway.memory.RequestMemory;
+import io.taffrail.gateway.memory.ReservedMemory;
+import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.gateway.stream.Encoding;
+import io.taffrail.gateway.stream.FetchedChunk;
+import io.taffrail.gateway.stream.Framing;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.protocol.records.CorruptBatchException;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** {@code GET /topics/{t}/partitions/{p}/records/{offset}}: one record as JSON. */
+final class OneRecord {
+
+    /** A batch comes whole, however little is asked for. */
+    private static final int FETCH_BYTES = 1024;
+
+    /** Reserved until the size of the batch is known. */
+    private static final int HEAP_BYTES = 64 * 1024;
+
+    private final PartitionReader reader;
+    private final KnownSchemas schemas;
+    private final RequestMemory memory;
+
+    OneRecord(PartitionReader reader, KnownSchemas schemas, RequestMemory memory) {
+        this.schemas = schemas;
+        this.reader = reader;
+        this.memory = memory;
+    }
+
+    void send(HttpCall call, TopicPartition partition, String offsetText)
+            throws IOException, InterruptedException {
+        long offset = offset(offsetText);
+        Encoding encoding = SubscribeQuery.encoding(call, Framing.LINE);
+        Isolation isolation = SubscribeQuery.isolation(call);
+        // Outside of the heap, since the client may not read it.
+        try (HeldBytes json = memory.hold()) {
+            long missingBytes = hold(partition, offset, isolation, encoding, json, false);
+            if (missingBytes > 0) {
+                Rejected refusal = json.reserve(missingBytes);
+                if (refusal != null) {
+                    throw new ProblemException(Problem.of(refusal));
+                }
+                var _ = hold(partition, offset, isolation, encoding, json, true);
+            }
+            if (json.size() == 0) {
+                throw new ProblemException(Problem.notFound(absence(partition, offset)));
+            }
+            call.response().setStatus(200);
+            call.response().setContentType("application/json");
+            call.response().setContentLengthLong(json.size());
+            json.writeTo(call.response().getOutputStream());
+        }
+    }
+
+    /**
+     * Adds the record to what is held, if there is one.
+     *
+     * @return how many bytes must be reserved first, or 0
+     */
+    private long hold(
+            TopicPartition partition,
+            long offset,
+            Isolation isolation,
+            Encoding encoding,
+            HeldBytes held,
+            boolean isReserved)
+            throws InterruptedException {
+        try (ReservedMemory heap = memory.reading().takeToGoOn(HEAP_BYTES)) {
+            JsonBytes json = find(partition, offset, isolation, encoding, heap);
+            if (json == null) {
+                return 0;
+            }
+            boolean isSmall = json.size() <= HeldBytes.FIRST_BYTES;
+            if (!isSmall && !isReserved && !held.reserveAtOnce(json.size())) {
+                return json.size();
+            }
+            held.append(json.array(), 0, json.size());
+            return 0;
+        } catch (CorruptBatchException e) {
+            throw ProxyRecords.corrupt(e);
+        }
+    }
+
+    private static long offset(String text) {
+        try {
+            long offset = Long.parseLong(text);
+            if (offset >= 0) {
+                return offset;
+            }
+        } catch (NumberFormatException e) {
+            // Said below.
+        }
+        throw new ProblemException(
+                Problem.badRequest("offset " + text + " is not a non-negative integer"));
+    }
+
+    private @Nullable JsonBytes find(
+            TopicPartition partition,
+            long offset,
+            Isolation isolation,
+            Encoding encoding,
+            ReservedMemory heap)
+            throws CorruptBatchException {
+        return switch (new ReadCursor(reader.of(isolation), partition, offset)
+                .confirmingEnd()
+                .next(FETCH_BYTES)) {
+            case Read.CaughtUp _, Read.OutOfRange _ -> null;
+            case Read.Failure failure -> throw new ProblemException(Problem.of(failure.why()));
+            case Read.Records records -> {
+                FetchedChunk chunk = FetchedChunk.of(records, schemas);
+                heap.adjust(chunk.heapBytes());
+                if (chunk.recordCount() == 0 || chunk.offset(0) != offset) {
+                    yield null;
+                }
+                var out = new JsonBytes(1024);
+                chunk.encode(encoding, 0, 1, out, () -> {});
+                yield out;
+            }
+        };
+    }
+
+    /** Why there is no such record, with the bounds of the log. */
+    private String absence(TopicPartition partition, long offset) {
+        PartitionReader all = reader.of(Isolation.UNCOMMITTED);
+        long start = orProblem(all.offset(partition, PartitionReader.EARLIEST).join());
+        long end = orProblem(all.offset(partition, PartitionReader.LATEST).join());
+        String place = partition.topic() + " has no record at offset " + offset;
+        String of = " of partition " + partition.partition() + ": ";
+        if (start == end) {
+            return place + of + "the partition is empty, and its next offset is " + end;
+        }
+        String bounds = "the log has offsets " + start + " to " + (end - 1);
+        boolean isGap = offset >= start && offset < end;
+        return place
+                + of
+                + bounds
+                + (isGap
+                        ? ", and this one was compacted, is a transaction marker, or belongs to an open or aborted"
+                                + " transaction"
+                        : "");
+    }
+}

@@ -1,0 +1,91 @@
+package io.taffrail.gateway.rest.read;
+
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.stream.ResumeToken;
+import io.taffrail.kernel.access.QuotaKey;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Writes one page of records, and counts it against the caller's quota. A page that is written in
+ * one part has a Content-Length.
+ */
+final class PageWriter {
+
+    private final HttpCall call;
+    private final PageForm form;
+    private boolean isBegun;
+    private boolean hasRecords;
+
+    /** Encoded records. Each is followed by a comma, which counts in their size. */
+    @FunctionalInterface
+    interface Records {
+        void writeWithoutLastComma(OutputStream out) throws IOException;
+    }
+
+    PageWriter(HttpCall call, PageForm form) {
+        this.call = call;
+        this.form = form;
+    }
+
+    /** An array has no field for the next position, so that must be known before its first part. */
+    void announce(ResumeToken next) {
+        if (form.isArray() && !isBegun) {
+            call.nextPosition(next.toString());
+        }
+    }
+
+    /** Without records it writes a space, which fails if the client has disconnected. */
+    void writePart(long size, Records records) throws IOException {
+        OutputStream out = begin();
+        if (size == 0) {
+            out.write(' ');
+            return;
+        }
+        if (hasRecords) {
+            out.write(',');
+        }
+        hasRecords = true;
+        call.caller().uses(QuotaKey.CONSUMER_BYTE_RATE, size);
+        records.writeWithoutLastComma(out);
+    }
+
+    /**
+     * @param fields to follow {@code next}, in ASCII and each after a comma
+     */
+    void writeLastPart(long size, Records records, ResumeToken next, String fields)
+            throws IOException {
+        announce(next);
+        var end = new JsonBytes(64);
+        if (form.isArray()) {
+            end.ascii(form.end());
+        } else {
+            end.ascii("],\"next\":").string(next.toString()).ascii(fields).ascii("}\n");
+        }
+        if (!isBegun) {
+            call.response()
+                    .setContentLengthLong(
+                            form.begin().length() + Math.max(0, size - 1) + end.size());
+        }
+        if (size > 0) {
+            writePart(size, records);
+        }
+        begin().write(end.array(), 0, end.size());
+    }
+
+    private OutputStream begin() throws IOException {
+        OutputStream out = call.response().getOutputStream();
+        if (!isBegun) {
+            isBegun = true;
+            call.response().setStatus(200);
+            call.response().setContentType(form.mediaType());
+            if (!form.isStorable()) {
+                call.response().setHeader("Cache-Control", "no-store");
+            }
+            out.write(form.begin().getBytes(StandardCharsets.US_ASCII));
+        }
+        return out;
+    }
+}

@@ -1,0 +1,75 @@
+package io.taffrail.gateway.rest.read;
+
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.json.DataFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The formats of keys and values under their names in version 2 of the REST proxies, whose media
+ * types are such as {@code application/vnd.kafka.json.v2+json}.
+ */
+public final class ProxyFormats {
+
+    private static final String PREFIX = "application/vnd.kafka.";
+    private static final String SUFFIX = ".v2+json";
+
+    /** In place of which readers get JSON. */
+    private static final List<DataFormat> OTHERS =
+            List.of(
+                    DataFormat.PLAIN_BASE64,
+                    DataFormat.AVRO,
+                    DataFormat.JSONSCHEMA,
+                    DataFormat.PROTOBUF);
+
+    private ProxyFormats() {}
+
+    /** The format of that name, or null. */
+    public static @Nullable DataFormat parse(String name) {
+        return switch (name) {
+            case "json" -> DataFormat.JSON;
+            case "binary" -> DataFormat.PLAIN_BASE64;
+            case "text" -> DataFormat.STRING;
+            case "avro" -> DataFormat.AVRO;
+            case "jsonschema" -> DataFormat.JSONSCHEMA;
+            case "protobuf" -> DataFormat.PROTOBUF;
+            default -> null;
+        };
+    }
+
+    public static String nameOf(DataFormat format) {
+        return switch (format) {
+            case JSON, AUTO -> "json";
+            case STRING -> "text";
+            case BASE64, PLAIN_BASE64, BASE64_AND_JSON, INT, LONG -> "binary";
+            case AVRO -> "avro";
+            case JSONSCHEMA -> "jsonschema";
+            case PROTOBUF -> "protobuf";
+        };
+    }
+
+    public static String mediaType(DataFormat format) {
+        return PREFIX + nameOf(format) + SUFFIX;
+    }
+
+    /** The format that a media type names, or null. */
+    public static @Nullable DataFormat ofMediaType(String mediaType) {
+        boolean isNamed =
+                mediaType.startsWith(PREFIX)
+                        && mediaType.endsWith(SUFFIX)
+                        && mediaType.length() > PREFIX.length() + SUFFIX.length();
+        return isNamed
+                ? parse(mediaType.substring(PREFIX.length(), mediaType.length() - SUFFIX.length()))
+                : null;
+    }
+
+    /** The format that a reader accepts; JSON when it names none. */
+    static DataFormat accepted(HttpCall call) {
+        for (DataFormat format : OTHERS) {
+            if (call.accepts(PREFIX + nameOf(format))) {
+                return format;
+            }
+        }
+        return DataFormat.JSON;
+    }
+}

@@ -1,0 +1,315 @@
+package io.taffrail.gateway.rest.read;
+
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+
+import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.cloudevents.StructuredEvent;
+import io.taffrail.gateway.consume.GroupOptions;
+import io.taffrail.gateway.consume.GroupServices;
+import io.taffrail.gateway.consume.ReaderStart;
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.DataFormat;
+import io.taffrail.gateway.link.PartitionReader;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.memory.RequestMemory;
+import io.taffrail.gateway.rest.connection.HttpStreams;
+import io.taffrail.gateway.rest.connection.StreamAnswer;
+import io.taffrail.gateway.rest.connection.StreamConnection;
+import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.gateway.stream.Credit;
+import io.taffrail.gateway.stream.Encoding;
+import io.taffrail.gateway.stream.Framing;
+import io.taffrail.gateway.stream.ResumeToken;
+import io.taffrail.gateway.stream.Shape;
+import io.taffrail.gateway.stream.StartPosition;
+import io.taffrail.gateway.stream.SubscribeOptions;
+import io.taffrail.gateway.stream.Subscriptions;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.runtime.Clock;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * {@code GET /topics/{t}/records} and its relatives. JSON is a page with the position of the next
+ * one; NDJSON and server-sent events are streams.
+ */
+public final class ReadEndpoint {
+
+    private static final int LIMIT_DEFAULT = 100;
+    private static final int LIMIT_MAX = 10_000;
+    private static final int WAIT_MS_MAX = 60_000;
+    private static final int BYTES_DEFAULT = 8 * 1024 * 1024;
+    private static final int BYTES_MAX = 64 * 1024 * 1024;
+
+    private final Subscriptions subscriptions;
+    private final GroupServices groups;
+    private final HttpStreams streams;
+    private final Pages pages;
+
+    private final OneRecord oneRecord;
+    private final SearchEndpoint searches;
+    private final Clock clock;
+
+    public ReadEndpoint(
+            Subscriptions subscriptions,
+            GroupServices groups,
+            HttpStreams streams,
+            RequestMemory memory,
+            SearchEndpoint searches,
+            Clock clock) {
+        this.streams = streams;
+        this.subscriptions = subscriptions;
+        this.groups = groups;
+        PartitionReader reader = subscriptions.fetches().reader();
+        KnownSchemas schemas = subscriptions.fetches().schemas();
+        this.pages =
+                new Pages(
+                        subscriptions.statelessReader(),
+                        new TimeOrder(reader, schemas, memory),
+                        memory);
+
+        this.oneRecord = new OneRecord(reader, schemas, memory);
+        this.searches = searches;
+        this.clock = clock;
+    }
+
+    public void records(HttpCall call, String topics) throws IOException, InterruptedException {
+        if (call.accepts("text/event-stream")) {
+            events(call, topics);
+        } else if (call.accepts("application/x-ndjson") || call.accepts("application/jsonl")) {
+            lines(call, topics);
+        } else if (SearchEndpoint.isSearch(call)) {
+            searches.page(call, topics, limit(call));
+        } else if (call.accepts("application/vnd.kafka")) {
+            proxyArray(
+                    call,
+                    positions(call, topics, SubscribeQuery.partitions(call)),
+                    call.number("timeout", 0, 0, WAIT_MS_MAX));
+        } else if (call.accepts(StructuredEvent.BATCH_MEDIA_TYPE)
+                || SubscribeQuery.isCloudEvents(call)) {
+            eventBatch(call, topics);
+        } else {
+            page(call, topics);
+        }
+    }
+
+    public void events(HttpCall call, String topics) throws IOException {
+        stream(call, topics, Framing.EVENT);
+    }
+
+    private void lines(HttpCall call, String topics) throws IOException {
+        stream(call, topics, Framing.LINE);
+    }
+
+    private void stream(HttpCall call, String topics, Framing framing) throws IOException {
+        if (SearchEndpoint.isRange(call)) {
+            searches.stream(call, topics, framing);
+            return;
+        }
+        SubscribeOptions options =
+                SubscribeQuery.parse(
+                        call,
+                        topics,
+                        framing,
+                        "latest",
+                        SubscribeOptions.BATCH_MAX_DEFAULT,
+                        clock.nowMs());
+        GroupOptions group = SubscribeQuery.group(call);
+        if (group != null && group.acknowledgesItself()) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "ack=manual is not supported on an HTTP stream, which cannot send acknowledgements: use /topics/"
+                                    + topics
+                                    + "/ws, or omit ack"));
+        }
+        // A member of a group gets its partitions later, but the topics must exist now.
+        orProblem(subscriptions.partitions(options.right(), options.partitions()));
+        ReaderStart start = orProblem(groups.resolve(options, group, Credit.unlimited()));
+        StreamAnswer.send(
+                call,
+                framing,
+                () -> streams.enter(StreamConnection.isPossible(call)),
+                new RecordStream(
+                        subscriptions,
+                        groups,
+                        options,
+                        start,
+                        streams.spool(),
+                        framing == Framing.EVENT));
+    }
+
+    private void page(HttpCall call, String topics) throws IOException, InterruptedException {
+        Pages.Query query = query(call, topics);
+        Encoding encoding = SubscribeQuery.encoding(call, Framing.ELEMENT);
+        if (SubscribeQuery.isByTime(call)) {
+            pages.sendInTimeOrder(call, query, PageForm.object(encoding));
+        } else {
+            pages.send(call, query, PageForm.object(encoding));
+        }
+    }
+
+    /** A page in the batch format of CloudEvents, which has no field for the next position. */
+    private void eventBatch(HttpCall call, String topics) throws IOException, InterruptedException {
+        refuseOrder(call);
+        pages.send(
+                call,
+                query(call, topics),
+                new PageForm(
+                        StructuredEvent.BATCH_MEDIA_TYPE,
+                        true,
+                        "]\n",
+                        false,
+                        PageForm.encoded(Encoding.events(Framing.ELEMENT, Shape.EVENT))));
+    }
+
+    private Pages.Query query(HttpCall call, String topics) {
+        ResumeToken positions = positions(call, topics, SubscribeQuery.partitions(call));
+        return new Pages.Query(
+                positions,
+                ends(call, positions),
+                limit(call),
+                call.number("max_bytes", BYTES_DEFAULT, 1, BYTES_MAX),
+                waitMs(call),
+                SubscribeQuery.filter(call),
+                SubscribeQuery.isolation(call),
+                isContinued(call));
+    }
+
+    private boolean isContinued(HttpCall call) {
+        return call.query("offset") == null
+                && SubscribeQuery.from(call, "earliest", clock.nowMs()) instanceof StartPosition.At;
+    }
+
+    private static void refuseOrder(HttpCall call) {
+        SubscribeQuery.refuse(call, "only JSON pages of records can be ordered", "order");
+    }
+
+    static int limit(HttpCall call) {
+        return call.number("limit", LIMIT_DEFAULT, 1, LIMIT_MAX);
+    }
+
+    /** Where the page stops if the query says so. */
+    private Map<TopicPartition, Long> ends(HttpCall call, ResumeToken positions) {
+        return call.query("to") == null
+                ? Map.of()
+                : orProblem(
+                        SubscribeQuery.to(call, clock.nowMs())
+                                .resolve(
+                                        subscriptions,
+                                        List.copyOf(positions.nextOffsets().keySet()),
+                                        SubscribeQuery.isolation(call)));
+    }
+
+    /** One record, whose partition must exist. */
+    public void record(HttpCall call, String topic, int partition, String offset)
+            throws IOException, InterruptedException {
+        requirePartition(call, topic, partition);
+        if (call.caller().scope() != null) {
+            throw new ProblemException(
+                    Problem.of(
+                            new Rejected(
+                                    Rejection.TOPIC_AUTHORIZATION_FAILED,
+                                    "a browser token can only list records: use /topics/"
+                                            + topic
+                                            + "/records")));
+        }
+        oneRecord.send(call, new TopicPartition(topic, partition), offset);
+    }
+
+    private void requirePartition(HttpCall call, String topic, int partition) {
+        var right = new ReadRight(call.caller(), List.of(topic), null);
+        orProblem(subscriptions.partitions(right, List.of(partition)));
+    }
+
+    /** The bare array of the proxies' version 2. */
+    public void partitionRecords(HttpCall call, String topic, int partition)
+            throws IOException, InterruptedException {
+        String offset = call.query("offset");
+        ResumeToken positions;
+        if (offset == null) {
+            positions = positions(call, topic, List.of(partition));
+        } else {
+            var key = new TopicPartition(topic, partition);
+            long at = call.longNumber("offset", 0, 0, Long.MAX_VALUE);
+            requirePartition(call, topic, partition);
+            positions = new ResumeToken(Map.of(key, at)).in(subscriptions.image());
+        }
+        proxyArray(call, positions, call.number("timeout", 1000, 0, WAIT_MS_MAX));
+    }
+
+    private void proxyArray(HttpCall call, ResumeToken positions, int waitMs)
+            throws IOException, InterruptedException {
+        refuseOrder(call);
+        DataFormat format = ProxyFormats.accepted(call);
+        var query =
+                new Pages.Query(
+                        positions,
+                        ends(call, positions),
+                        call.number("limit", LIMIT_MAX, 1, LIMIT_MAX),
+                        call.number("max_bytes", BYTES_DEFAULT, 1, BYTES_MAX),
+                        waitMs,
+                        SubscribeQuery.filter(call),
+                        SubscribeQuery.isolation(call),
+                        isContinued(call));
+        String mediaType =
+                call.accepts("application/vnd.kafka")
+                        ? ProxyFormats.mediaType(format)
+                        : "application/json";
+        PageForm.Elements elements =
+                format == DataFormat.PLAIN_BASE64
+                        ? ProxyRecords::writeBinary
+                        : PageForm.encoded(
+                                format.needsSchema()
+                                        ? new Encoding(format, format, Framing.ELEMENT)
+                                        : SubscribeQuery.encoding(call, Framing.ELEMENT));
+        pages.send(call, query, new PageForm(mediaType, true, "]", true, elements));
+    }
+
+    private ResumeToken positions(HttpCall call, String topics, List<Integer> partitions) {
+        StartPosition from = SubscribeQuery.from(call, "earliest", clock.nowMs());
+        List<TopicPartition> found =
+                orProblem(subscriptions.partitions(SubscribeQuery.right(call, topics), partitions));
+        if (from instanceof StartPosition.Latest && SubscribeQuery.isFromCommitted(call)) {
+            from =
+                    new StartPosition.At(
+                            orProblem(
+                                    groups.calls()
+                                            .committed(call.query("group", ""), found)
+                                            .join()));
+        }
+        return orProblem(subscriptions.start(found, from, SubscribeQuery.isolation(call)));
+    }
+
+    /** Seconds with {@code wait=} or {@code Prefer: wait=}; {@code ms} may be added. */
+    public static int waitMs(HttpCall call) {
+        String text = call.query("wait");
+        if (text == null) {
+            text = call.preference("wait");
+        }
+        if (text == null) {
+            return 0;
+        }
+        boolean isMs = text.endsWith("ms");
+        String digits = isMs ? text.substring(0, text.length() - 2) : text.replaceAll("s$", "");
+        try {
+            double amount = Double.parseDouble(digits);
+            double waitMs = isMs ? amount : amount * 1000;
+            if (waitMs >= 0 && waitMs <= WAIT_MS_MAX) {
+                return (int) waitMs;
+            }
+        } catch (NumberFormatException e) {
+            // Said below.
+        }
+        throw new ProblemException(
+                Problem.badRequest(
+                        "wait="
+                                + text
+                                + " is not a duration from 0 to "
+                                + WAIT_MS_MAX / 1000
+                                + " seconds"));
+    }
+}

@@ -1,0 +1,135 @@
+package io.taffrail.gateway.rest.read;
+
+import io.taffrail.gateway.consume.GroupServices;
+import io.taffrail.gateway.consume.GroupSubscription;
+import io.taffrail.gateway.consume.ReaderStart;
+import io.taffrail.gateway.http.IncompleteAnswer;
+import io.taffrail.gateway.memory.Spool;
+import io.taffrail.gateway.rest.connection.StreamConnection;
+import io.taffrail.gateway.stream.SubscribeOptions;
+import io.taffrail.gateway.stream.Subscription;
+import io.taffrail.gateway.stream.SubscriptionRunner;
+import io.taffrail.gateway.stream.Subscriptions;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The records of a subscription as the body of an answer that stays open. It uses a thread only
+ * while there are records to send.
+ */
+final class RecordStream implements StreamConnection.Body {
+
+    /** How soon a browser connects again. */
+    private static final String RETRY = "retry: 2000\n";
+
+    static final byte[] RECONNECT = (RETRY + "\n").getBytes(StandardCharsets.US_ASCII);
+
+    private final Subscriptions subscriptions;
+    private final GroupServices groups;
+    private final Spool spool;
+    private final SubscribeOptions options;
+    private final ReaderStart reader;
+    private final boolean isEvents;
+    private volatile Runnable stop = () -> {};
+    private volatile Runnable suspend = () -> {};
+
+    RecordStream(
+            Subscriptions subscriptions,
+            GroupServices groups,
+            SubscribeOptions options,
+            ReaderStart reader,
+            Spool spool,
+            boolean isEvents) {
+        this.spool = spool;
+        this.subscriptions = subscriptions;
+        this.groups = groups;
+        this.options = options;
+        this.reader = reader;
+        this.isEvents = isEvents;
+    }
+
+    @Override
+    public CompletableFuture<Void> start(OutputStream out) {
+        try {
+            if (isEvents) {
+                out.write(opening());
+                out.flush();
+            }
+        } catch (IOException e) {
+            // The client may have seen the response, so a member must still commit its start.
+            CompletableFuture<Void> ended = subscribe(out);
+            stop();
+            return ended.thenCompose(_ -> CompletableFuture.failedFuture(e));
+        }
+        return subscribe(out);
+    }
+
+    private CompletableFuture<Void> subscribe(OutputStream out) {
+        var sink = new HttpStreamSink(out, isEvents, spool);
+        return switch (reader) {
+            case ReaderStart.Alone(Subscription subscription) -> {
+                SubscriptionRunner alone = subscriptions.runner(options, subscription, sink);
+                stop = alone::stop;
+                CompletableFuture<Void> left = groups.streams().opened(alone::stop);
+                yield alone.start()
+                        .whenComplete((_, _) -> left.complete(null))
+                        .thenCompose(_ -> outcome(alone));
+            }
+            case ReaderStart.Member joining -> {
+                GroupSubscription member =
+                        groups.open(
+                                options, joining, sink, (_, position) -> sink.position(position));
+                stop = member::stop;
+                suspend = member::suspend;
+                yield member.start().thenCompose(_ -> outcome(member.runner()));
+            }
+        };
+    }
+
+    /**
+     * Lines that end before their limit lack the last chunk, so that they are not taken as
+     * complete.
+     */
+    private CompletableFuture<Void> outcome(SubscriptionRunner runner) {
+        boolean isCutShort =
+                !isEvents
+                        && options.recordsMax() != SubscribeOptions.NO_LIMIT
+                        && !runner.isComplete();
+        return isCutShort
+                ? CompletableFuture.failedFuture(
+                        new IncompleteAnswer("the stream ended before its limit"))
+                : CompletableFuture.completedFuture(null);
+    }
+
+    /**
+     * Frees a member's partitions until the write completes. The connection stays, because its
+     * buffers hold committed records.
+     */
+    @Override
+    public void stalled() {
+        suspend.run();
+    }
+
+    /** The id lets a client resume that is disconnected before its first record. */
+    private byte[] opening() {
+        return reader instanceof ReaderStart.Alone(Subscription subscription)
+                ? (RETRY + "id: " + subscription.resumeToken() + "\n\n")
+                        .getBytes(StandardCharsets.UTF_8)
+                : RECONNECT;
+    }
+
+    @Override
+    public void stop() {
+        stop.run();
+    }
+
+    /** A member that has gone would keep its partitions, and commit what it is sent. */
+    @Override
+    public void inputEnded() {
+        if (reader instanceof ReaderStart.Member) {
+            stop();
+        }
+    }
+}

@@ -1,0 +1,296 @@
+package io.taffrail.gateway.rest.read;
+
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+
+import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.filter.Condition;
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.link.Isolation;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.memory.HeldBytes;
+import io.taffrail.gateway.rest.connection.HttpStreams;
+import io.taffrail.gateway.rest.connection.StreamAnswer;
+import io.taffrail.gateway.rest.connection.StreamConnection;
+import io.taffrail.gateway.search.KeyPartitions;
+import io.taffrail.gateway.search.Search;
+import io.taffrail.gateway.search.SearchPlan;
+import io.taffrail.gateway.search.SearchProgress;
+import io.taffrail.gateway.search.Searches;
+import io.taffrail.gateway.stream.Encoding;
+import io.taffrail.gateway.stream.Framing;
+import io.taffrail.gateway.stream.RecordFilter;
+import io.taffrail.gateway.stream.ResumeToken;
+import io.taffrail.gateway.stream.StopPosition;
+import io.taffrail.gateway.stream.Subscriptions;
+import io.taffrail.gateway.stream.TablePart;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Clock;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads that end: {@code search=} finds records in a range of the log, and {@code to=} ends a
+ * stream.
+ */
+public final class SearchEndpoint {
+
+    /** A page's bound for what it reads; a search has one of time. */
+    private static final long BYTES_MAX = Long.MAX_VALUE;
+
+    private static final long PAGE_MS_MAX = 5_000;
+    private static final long SILENT_MS_MAX = 500;
+
+    private final Subscriptions subscriptions;
+    private final KeyPartitions keys;
+    private final SearchStream.Services services;
+
+    private final HttpStreams streams;
+
+    public SearchEndpoint(
+            Subscriptions subscriptions,
+            KeyPartitions keys,
+            SearchStream.Services services,
+            HttpStreams streams) {
+        this.subscriptions = subscriptions;
+        this.keys = keys;
+        this.services = services;
+
+        this.streams = streams;
+    }
+
+    static boolean isSearch(HttpCall call) {
+        return call.query("search") != null;
+    }
+
+    /** Whether a stream of this query ends by itself. */
+    static boolean isRange(HttpCall call) {
+        return isSearch(call) || call.query("to") != null;
+    }
+
+    void page(HttpCall call, String topics, int limit) throws IOException, InterruptedException {
+        SubscribeQuery.refuse(call, "a search does not wait for new records", "wait");
+        long bytesMax = call.longNumber("max_bytes", BYTES_MAX, 1, BYTES_MAX);
+        sendPage(call, plan(call, topics, limit, bytesMax));
+    }
+
+    private void sendPage(HttpCall call, SearchPlan plan) throws IOException, InterruptedException {
+        if (SubscribeQuery.isCloudEvents(call)) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "a search returns CloudEvents only as a stream: send Accept: application/x-ndjson or"
+                                    + " text/event-stream"));
+        }
+        Encoding encoding = SubscribeQuery.encoding(call, Framing.ELEMENT);
+        try (Searches.Place _ = enter();
+                HeldBytes held = services.memory().hold();
+                Search search = services.searches().begin(plan)) {
+            var found =
+                    new FoundRecords(plan.from(), encoding, services.searches().schemas(), held);
+            sendPage(call, search, found, new PageWriter(call, PageForm.object(encoding)));
+        }
+    }
+
+    /**
+     * A slow page is sent while the search runs, so that the search ends if its client has gone.
+     */
+    private void sendPage(HttpCall call, Search search, FoundRecords found, PageWriter page)
+            throws IOException, InterruptedException {
+        HttpCall.streams(call.response());
+        PageWriter.Records records = out -> found.writeTo(out, 1);
+        Clock clock = services.clock();
+        long startMs = clock.nowMs();
+        long writtenMs = startMs;
+        while (!search.isEnded() && clock.nowMs() - startMs < PAGE_MS_MAX) {
+            Rejected failure = search.step(found);
+            if (failure != null && search.hasBegun()) {
+                // The page ends early. The next one starts here, and reports the failure.
+                break;
+            }
+            orProblem(failure);
+            if (found.isFull()
+                    || (search.hasBegun() && clock.nowMs() - writtenMs >= SILENT_MS_MAX)) {
+                search.letGo();
+                page.writePart(found.size(), records);
+                call.response().flushBuffer();
+                writtenMs = clock.nowMs();
+            }
+        }
+        search.letGo();
+        SearchProgress progress = search.progress();
+        var fields = progress.writeTo(new JsonBytes(256).ascii(",\"searched\":{"));
+        String reason = search.isLimited() ? "limit" : search.isAtEnd() ? "end" : "time";
+        fields.ascii(",\"reason\":").string(reason).ascii("}");
+        page.writeLastPart(
+                found.size(),
+                records,
+                progress.next(),
+                new String(fields.toByteArray(), StandardCharsets.US_ASCII));
+    }
+
+    /** Server-sent events or lines. */
+    void stream(HttpCall call, String topics, Framing framing) throws IOException {
+        long limit = call.longNumber("limit", Long.MAX_VALUE, 1, Long.MAX_VALUE);
+        FutureEnd end = futureEnd(call);
+        sendStream(call, topics, framing, plan(call, topics, limit, BYTES_MAX), end);
+    }
+
+    /** A search covers only the records that exist when it starts. */
+    private @Nullable FutureEnd futureEnd(HttpCall call) {
+        long nowMs = services.clock().nowMs();
+        return !isSearch(call)
+                        && SubscribeQuery.to(call, nowMs) instanceof StopPosition.Before to
+                        && to.time().timestampMs() > nowMs
+                ? new FutureEnd(subscriptions, SubscribeQuery.partitions(call), to)
+                : null;
+    }
+
+    private void sendStream(
+            HttpCall call, String topics, Framing framing, SearchPlan plan, @Nullable FutureEnd end)
+            throws IOException {
+        Encoding encoding = SubscribeQuery.encoding(call, framing);
+        var stream =
+                new SearchStream(
+                        services,
+                        SubscribeQuery.right(call, topics),
+                        plan,
+                        encoding,
+                        end,
+                        streams.spool());
+        StreamAnswer.send(call, framing, () -> enterStream(call, stream), stream);
+    }
+
+    /** The latest record of each key, as a page, or all of them as lines or events. */
+    public void table(HttpCall call, String topic, Map<TopicPartition, TablePart> tables)
+            throws IOException, InterruptedException {
+        boolean isEvents = call.accepts("text/event-stream");
+        boolean isLines = call.accepts("application/x-ndjson") || call.accepts("application/jsonl");
+        if (isEvents || isLines) {
+            long limit = call.longNumber("limit", Long.MAX_VALUE, 1, Long.MAX_VALUE);
+            sendStream(
+                    call,
+                    topic,
+                    isEvents ? Framing.EVENT : Framing.LINE,
+                    ofTable(call, tables, limit),
+                    null);
+        } else {
+            sendPage(call, ofTable(call, tables, ReadEndpoint.limit(call)));
+        }
+    }
+
+    private SearchPlan ofTable(HttpCall call, Map<TopicPartition, TablePart> tables, long limit) {
+        RecordFilter filter = filter(call);
+        String prefix = call.query("prefix");
+        if (prefix != null) {
+            filter = filter.and(new RecordFilter(List.of(new Condition.KeyStartsWith(prefix))));
+        }
+        Isolation isolation = SubscribeQuery.isolation(call);
+        ResumeToken positions =
+                orProblem(
+                        subscriptions.start(
+                                List.copyOf(tables.keySet()),
+                                SubscribeQuery.from(call, "earliest", services.clock().nowMs()),
+                                isolation));
+        return new SearchPlan(positions, Map.of(), filter, limit, BYTES_MAX, isolation, tables);
+    }
+
+    private HttpStreams.Room enterStream(HttpCall call, SearchStream body) {
+        HttpStreams.Room stream = streams.enter(StreamConnection.isPossible(call));
+        if (!isSearch(call)) {
+            return stream;
+        }
+        try {
+            Searches.Place search = enter();
+            body.releaseWhenStalled(search);
+            return () -> {
+                search.close();
+                stream.close();
+            };
+        } catch (ProblemException e) {
+            stream.close();
+            throw e;
+        }
+    }
+
+    private SearchPlan plan(HttpCall call, String topics, long limit, long bytesMax) {
+        SubscribeQuery.refuse(
+                call,
+                "searches and reads with to= do not support groups or consumer options",
+                "group",
+                "ack",
+                "on_slow",
+                "on_reset");
+        SubscribeQuery.refuse(
+                call, "a search returns records in the order in which it finds them", "order");
+        RecordFilter filter = filter(call);
+        List<TopicPartition> partitions = partitions(call, topics, filter);
+        Isolation isolation = SubscribeQuery.isolation(call);
+        long nowMs = services.clock().nowMs();
+        Map<TopicPartition, Long> ends =
+                orProblem(
+                        SubscribeQuery.to(call, nowMs)
+                                .resolve(subscriptions, partitions, isolation));
+        ResumeToken positions =
+                orProblem(
+                        subscriptions.start(
+                                partitions,
+                                SubscribeQuery.from(call, "earliest", nowMs),
+                                isolation));
+        return new SearchPlan(positions, ends, filter, limit, bytesMax, isolation, Map.of());
+    }
+
+    private static RecordFilter filter(HttpCall call) {
+        RecordFilter search = SubscribeQuery.search(call);
+        RecordFilter filter = SubscribeQuery.filter(call);
+        RecordFilter first = search == null ? new RecordFilter(List.of()) : search;
+        return filter == null ? first : first.and(filter);
+    }
+
+    /** A search for a key reads only where clients send it, unless the query names partitions. */
+    private List<TopicPartition> partitions(HttpCall call, String topics, RecordFilter filter) {
+        ReadRight right = SubscribeQuery.right(call, topics);
+        List<TopicPartition> all =
+                orProblem(subscriptions.partitions(right, SubscribeQuery.partitions(call)));
+        String key = isSearch(call) && call.query("partition") == null ? key(filter) : null;
+        if (key == null) {
+            return all;
+        }
+        List<TopicPartition> ofKey = new ArrayList<>();
+        for (String name : right.topics()) {
+            TopicImage topic = subscriptions.image().topic(name);
+            if (topic != null) {
+                keys.of(topic, key).forEach(number -> ofKey.add(new TopicPartition(name, number)));
+            }
+        }
+        return ofKey;
+    }
+
+    private static @Nullable String key(RecordFilter filter) {
+        Optional<String> key =
+                filter.conditions().stream()
+                        .filter(Condition.KeyIs.class::isInstance)
+                        .map(condition -> ((Condition.KeyIs) condition).key())
+                        .findFirst();
+        return key.orElse(null);
+    }
+
+    private Searches.Place enter() {
+        Searches.Place place = services.searches().enter();
+        if (place == null) {
+            throw new ProblemException(
+                    Problem.overloaded(
+                            "the limit of "
+                                    + Searches.COUNT_MAX
+                                    + " concurrent searches is reached: retry when one has finished"));
+        }
+        return place;
+    }
+}

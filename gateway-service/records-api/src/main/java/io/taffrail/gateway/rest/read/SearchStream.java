@@ -1,0 +1,253 @@
+package io.taffrail.gateway.rest.read;
+
+import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.consume.OpenStreams;
+import io.taffrail.gateway.http.IncompleteAnswer;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.memory.HeldBytes;
+import io.taffrail.gateway.memory.RequestMemory;
+import io.taffrail.gateway.memory.Spool;
+import io.taffrail.gateway.rest.connection.StreamConnection;
+import io.taffrail.gateway.search.Search;
+import io.taffrail.gateway.search.SearchPlan;
+import io.taffrail.gateway.search.SearchProgress;
+import io.taffrail.gateway.search.Searches;
+import io.taffrail.gateway.stream.Encoding;
+import io.taffrail.gateway.stream.Framing;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.runtime.Clock;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A search as the body of an answer that stays open until it ends. As events it tells how far it
+ * is. Lines have records and, at the end, an error; blanks show whether the client is still there.
+ */
+public final class SearchStream implements StreamConnection.Body {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SearchStream.class);
+
+    private static final long PROGRESS_MS = 250;
+    private static final long RECORDS_WAIT_MS = 50;
+    private static final int RECORDS_WAIT_BYTES = 64 * 1024;
+
+    private final Services services;
+    private final ReadRight right;
+    private final SearchPlan plan;
+    private final Encoding encoding;
+    private final boolean isEvents;
+    private final Spool spool;
+    private volatile Searches.Place slot = () -> {};
+    private volatile boolean isStopped;
+
+    // Owned by the thread of the stream.
+    private @Nullable FutureEnd futureEnd;
+    private SearchProgress earlier;
+    private @Nullable FoundRecords unsent;
+
+    /** What every search uses. */
+    public record Services(
+            Searches searches,
+            RequestMemory memory,
+            OpenStreams streams,
+            Supplier<MetadataImage> image,
+            Clock clock) {}
+
+    /**
+     * @param spool for the output of a stalled client
+     */
+    SearchStream(
+            Services services,
+            ReadRight right,
+            SearchPlan plan,
+            Encoding encoding,
+            @Nullable FutureEnd futureEnd,
+            Spool spool) {
+        this.spool = spool;
+        this.futureEnd = futureEnd;
+        this.earlier = new SearchProgress(0, 0, 0, 0, plan.from());
+        this.services = services;
+        this.right = right;
+        this.plan = plan;
+        this.encoding = encoding;
+        this.isEvents = encoding.framing() == Framing.EVENT;
+    }
+
+    @Override
+    public CompletableFuture<Void> start(OutputStream out) {
+        CompletableFuture<Void> left = services.streams().opened(this::stop);
+        var over = new CompletableFuture<Void>();
+        Thread.ofVirtual()
+                .name("search-stream")
+                .start(() -> {
+                    try {
+                        run(out);
+                        over.complete(null);
+                    } catch (IOException e) {
+                        // The client has gone.
+                        over.completeExceptionally(e);
+                    } catch (InterruptedException | RuntimeException | Error e) {
+                        LOG.error("a search failed", e);
+                        over.completeExceptionally(e);
+                    } finally {
+                        left.complete(null);
+                    }
+                });
+        return over;
+    }
+
+    @Override
+    public void stop() {
+        isStopped = true;
+    }
+
+    /** A search for a stalled client uses almost no CPU, and must not keep others out. */
+    void releaseWhenStalled(Searches.Place held) {
+        slot = held;
+    }
+
+    @Override
+    public void stalled() throws IOException {
+        slot.close();
+        if (unsent != null) {
+            unsent.moveTo(spool);
+        }
+    }
+
+    private void run(OutputStream out) throws IOException, InterruptedException {
+        try (HeldBytes held = services.memory().hold()) {
+            var found =
+                    new FoundRecords(plan.from(), encoding, services.searches().schemas(), held);
+            unsent = found;
+            if (isEvents) {
+                found.raw().raw(RecordStream.RECONNECT);
+            }
+            Rejected refusal = send(plan, found, out);
+            while (refusal == null && !isStopped && !isLimited() && futureEnd != null) {
+                FutureEnd end = futureEnd;
+                if (!isEvents) {
+                    found.raw().raw((byte) ' ');
+                }
+                write(out, found);
+                end.pause();
+                if (end.isReached(services.clock().nowMs())) {
+                    futureEnd = null;
+                }
+                refusal =
+                        switch (end.nextRange(right, plan, earlier)) {
+                            case Answer.Given<SearchPlan>(SearchPlan range) ->
+                                    send(range, found, out);
+                            case Answer.Refused<SearchPlan>(Rejected why) -> why;
+                        };
+            }
+            finish(refusal, found, out);
+        }
+    }
+
+    private boolean isLimited() {
+        return earlier.found() >= plan.limit();
+    }
+
+    /** Returns why the range could not be read to its end, or null. */
+    private @Nullable Rejected send(SearchPlan range, FoundRecords found, OutputStream out)
+            throws IOException, InterruptedException {
+        try (Search search = services.searches().begin(range)) {
+            if (isEvents) {
+                tell(found, search);
+            }
+            write(out, found);
+            long toldMs = services.clock().nowMs();
+            long writtenMs = toldMs;
+            Rejected refusal = null;
+            while (refusal == null && !isStopped && !search.isEnded()) {
+                refusal = objection(range);
+                if (refusal == null) {
+                    refusal = search.step(found);
+                }
+                long nowMs = services.clock().nowMs();
+                boolean isTold = nowMs - toldMs < PROGRESS_MS;
+                if (!isTold && !search.isEnded()) {
+                    tell(found, search);
+                    toldMs = nowMs;
+                }
+                boolean isWaiting = found.size() > 0 && nowMs - writtenMs >= RECORDS_WAIT_MS;
+                if (isWaiting || found.isFull() || found.size() >= RECORDS_WAIT_BYTES) {
+                    search.letGo();
+                    write(out, found);
+                    writtenMs = services.clock().nowMs();
+                }
+            }
+            earlier = earlier.plus(search.progress());
+            return refusal;
+        }
+    }
+
+    /** Fetches use topic names, and a topic may have been recreated while a write was blocked. */
+    private @Nullable Rejected objection(SearchPlan range) {
+        Rejected objection = right.objection();
+        for (String topic : right.topics()) {
+            if (objection == null) {
+                objection = range.from().objection(topic, services.image().get());
+            }
+        }
+        return objection;
+    }
+
+    private void finish(@Nullable Rejected refusal, FoundRecords found, OutputStream out)
+            throws IOException {
+        boolean isComplete =
+                refusal == null
+                        && (isLimited()
+                                || (futureEnd == null && earlier.records() == earlier.total()));
+        if (refusal != null) {
+            error(found.raw(), earlier, refusal);
+        } else if (isEvents && isComplete) {
+            event(found.raw(), "done", earlier, isLimited() ? "limit" : "end");
+        }
+        write(out, found);
+        if (!isEvents && !isComplete) {
+            // Without its last chunk, the response is not taken as complete.
+            throw new IncompleteAnswer(
+                    refusal == null ? "the gateway is shutting down" : refusal.message());
+        }
+    }
+
+    private static void write(OutputStream out, FoundRecords found) throws IOException {
+        found.writeTo(out, 0);
+        out.flush();
+    }
+
+    private void tell(FoundRecords found, Search search) {
+        if (isEvents) {
+            event(found.raw(), "progress", earlier.plus(search.progress()), null);
+        } else {
+            found.raw().raw((byte) ' ');
+        }
+    }
+
+    private void error(JsonBytes out, SearchProgress progress, Rejected refusal) {
+        out.ascii(isEvents ? "event: error\ndata: " : "").ascii("{\"type\":\"error\",\"error\":");
+        Problem.of(refusal).appendError(out);
+        out.ascii(",\"next\":").string(progress.next().toString());
+        out.ascii(isEvents ? "}\n\n" : "}\n");
+    }
+
+    private static void event(
+            JsonBytes out, String type, SearchProgress progress, @Nullable String reason) {
+        String next = progress.next().toString();
+        out.ascii("id: ").ascii(next).ascii("\nevent: ").ascii(type).ascii("\ndata: {");
+        progress.writeTo(out).ascii(",\"next\":").string(next);
+        if (reason != null) {
+            out.ascii(",\"reason\":").string(reason);
+        }
+        out.ascii("}\n\n");
+    }
+}

@@ -1,0 +1,147 @@
+package io.taffrail.gateway.rest.table;
+
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+
+import io.taffrail.gateway.access.ReadRight;
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.IsoTime;
+import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.memory.RequestMemory;
+import io.taffrail.gateway.memory.ReservedMemory;
+import io.taffrail.gateway.rest.read.ProxyRecords;
+import io.taffrail.gateway.rest.read.SearchEndpoint;
+import io.taffrail.gateway.rest.read.SubscribeQuery;
+import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.gateway.stream.Encoding;
+import io.taffrail.gateway.stream.Framing;
+import io.taffrail.gateway.stream.Subscriptions;
+import io.taffrail.gateway.table.TableReader;
+import io.taffrail.gateway.table.TableRecord;
+import io.taffrail.gateway.table.Tables;
+import io.taffrail.kernel.access.QuotaKey;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.protocol.records.CorruptBatchException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * {@code GET /topics/{t}/table} and {@code GET /topics/{t}/table/{key}}: the latest records of a
+ * compacted topic.
+ */
+public final class TableEndpoint {
+
+    private static final String BYTES = "application/octet-stream";
+    private static final int FETCH_BYTES = 1024;
+    private static final int HEAP_PER_FETCHED_BYTE = 4;
+
+    private final Subscriptions subscriptions;
+    private final Tables tables;
+    private final TableReader reader;
+    private final RequestMemory memory;
+    private final SearchEndpoint searches;
+    private final KnownSchemas schemas;
+
+    public TableEndpoint(
+            Subscriptions subscriptions,
+            Tables tables,
+            TableReader reader,
+            RequestMemory memory,
+            SearchEndpoint searches,
+            KnownSchemas schemas) {
+        this.schemas = schemas;
+        this.subscriptions = subscriptions;
+        this.tables = tables;
+        this.reader = reader;
+        this.memory = memory;
+        this.searches = searches;
+    }
+
+    /** All keys, or those with a prefix: a page, or a stream that ends. */
+    public void list(HttpCall call, String topic) throws IOException, InterruptedException {
+        List<TopicPartition> partitions = partitions(call, topic, SubscribeQuery.partitions(call));
+        searches.table(
+                call, topic, orProblem(tables.open(partitions, SubscribeQuery.isolation(call))));
+    }
+
+    private List<TopicPartition> partitions(HttpCall call, String topic, List<Integer> wanted) {
+        var right = new ReadRight(call.caller(), List.of(topic), null);
+        return orProblem(subscriptions.partitions(right, wanted));
+    }
+
+    /** One key: its record as JSON, or its value as it is. */
+    public void record(HttpCall call, String topic, String keyText)
+            throws IOException, InterruptedException {
+        List<TopicPartition> partitions = partitions(call, topic, List.of());
+        TableKeys key = TableKeys.of(call, topic, keyText, schemas);
+        Rejected objection = call.caller().objectionToKey(key.plain());
+        if (objection != null) {
+            throw new ProblemException(Problem.of(objection));
+        }
+        Preconditions conditions = Preconditions.of(call);
+        Encoding encoding = SubscribeQuery.encoding(call, Framing.LINE);
+        try (ReservedMemory heap = memory.reading().takeToGoOn(FETCH_BYTES)) {
+            TableRecord latest =
+                    orProblem(key.find(reader.of(SubscribeQuery.isolation(call)), partitions))
+                            .latest();
+            if (latest == null) {
+                throw new ProblemException(key.absence(topic));
+            }
+            heap.adjust(HEAP_PER_FETCHED_BYTE * (long) latest.chunk().weightBytes());
+            String tag = call.accepts(BYTES) ? latest.tag().ofValue() : latest.tag().ofRecord();
+            if (!conditions.isMatch(latest.tag())) {
+                throw conditions.failure(call, keyText, tag);
+            }
+            call.response().setHeader("ETag", tag);
+            call.response().setHeader("Cache-Control", "no-cache");
+            call.response().setHeader("Vary", "Accept");
+            if (conditions.isKnown(latest.tag(), tag)) {
+                call.empty(304);
+            } else {
+                send(call, latest, encoding);
+            }
+        } catch (CorruptBatchException e) {
+            throw ProxyRecords.corrupt(e);
+        }
+    }
+
+    private static void send(HttpCall call, TableRecord record, Encoding encoding)
+            throws IOException, CorruptBatchException {
+        if (call.accepts(BYTES)) {
+            byte[] value = value(record);
+            call.caller().uses(QuotaKey.CONSUMER_BYTE_RATE, value.length);
+            place(call, record.partition().partition(), record.offset());
+            call.response().setHeader("Kafka-Timestamp", IsoTime.format(record.timestampMs()));
+            // What is stored may be a page with a script, which must not run here.
+            call.response().setHeader("X-Content-Type-Options", "nosniff");
+            call.send(200, BYTES, value, value.length);
+            return;
+        }
+        var out = new JsonBytes(1024);
+        record.chunk().encode(encoding, 0, 1, out, () -> {});
+        call.caller().uses(QuotaKey.CONSUMER_BYTE_RATE, out.size());
+        call.json(200, out.toByteArray());
+    }
+
+    /** Where a record is, for answers that do not say it in their body. */
+    static void place(HttpCall call, int partition, long offset) {
+        call.response().setHeader("Kafka-Partition", Integer.toString(partition));
+        call.response().setHeader("Kafka-Offset", Long.toString(offset));
+    }
+
+    private static byte[] value(TableRecord record) throws CorruptBatchException {
+        byte[][] value = {{}};
+        record.chunk()
+                .walk((index, each) -> {
+                    ByteBuffer bytes = index == 0 ? each.value() : null;
+                    if (bytes != null) {
+                        value[0] = new byte[bytes.remaining()];
+                        bytes.get(bytes.position(), value[0]);
+                    }
+                });
+        return value[0];
+    }
+}

@@ -1,0 +1,114 @@
+package io.taffrail.gateway.rest.v2;
+
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.DataFormat;
+import io.taffrail.gateway.json.JsonObject;
+import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.rest.write.RequestSchemas;
+import io.taffrail.gateway.rest.write.RequestSchemas.Chosen;
+import io.taffrail.gateway.rest.write.RequestSchemas.Named;
+import io.taffrail.schema.SchemaType;
+import io.taffrail.schema.format.Misfit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The schemas of one request of the proxies' version 2, which all of its records have.
+ *
+ * @param keys null when keys have none
+ * @param values null when values have none
+ */
+record ProxySchemas(@Nullable Chosen keys, @Nullable Chosen values) {
+
+    static final ProxySchemas NONE = new ProxySchemas(null, null);
+
+    private static final int NO_KEY_SCHEMA = 42201;
+    private static final int NO_VALUE_SCHEMA = 42202;
+    private static final int MISFIT = 42203;
+
+    /** Reads {@code key_schema}, {@code key_schema_id} and those of values from a JSON object. */
+    static ProxySchemas of(byte[] body, DataFormat format, RequestSchemas schemas) {
+        SchemaType type =
+                switch (format) {
+                    case JSONSCHEMA -> SchemaType.JSON;
+                    case PROTOBUF -> SchemaType.PROTOBUF;
+                    default -> SchemaType.AVRO;
+                };
+        Integer keyId = null;
+        Integer valueId = null;
+        String key = null;
+        String value = null;
+        var members = new JsonObject(body, 0, body.length);
+        while (members.next()) {
+            if (!members.isNull()) {
+                switch (members.name()) {
+                    case "key_schema_id" -> keyId = id(members);
+                    case "value_schema_id" -> valueId = id(members);
+                    case "key_schema" -> key = members.text();
+                    case "value_schema" -> value = members.text();
+                    default -> {}
+                }
+            }
+        }
+        return new ProxySchemas(
+                schemas.choose(true, new Named(type, null, null, keyId, null, key)),
+                schemas.choose(false, new Named(type, null, null, valueId, null, value)));
+    }
+
+    private static int id(JsonObject member) {
+        Long id = member.integer();
+        if (id == null || id < 0 || id > Integer.MAX_VALUE) {
+            throw new ProblemException(
+                    Problem.unprocessable(
+                            "\"" + member.name() + "\" is " + member.text() + ": use an integer"));
+        }
+        return id.intValue();
+    }
+
+    /**
+     * @param record whose key and value are JSON
+     * @param index its number in the request, from 0
+     */
+    NewRecord encode(NewRecord record, int index) {
+        NewRecord keyed = encode(record, true, keys, index);
+        return encode(keyed, false, values, index);
+    }
+
+    private static NewRecord encode(
+            NewRecord record, boolean isKey, @Nullable Chosen schema, int index) {
+        byte[] json = isKey ? record.key() : record.value();
+        if (json == null) {
+            return record;
+        }
+        String what = isKey ? "key" : "value";
+        if (schema == null) {
+            throw refused(
+                    isKey ? NO_KEY_SCHEMA : NO_VALUE_SCHEMA,
+                    "record "
+                            + index
+                            + " has a "
+                            + what
+                            + ", but the request specifies no schema for it: add "
+                            + what
+                            + "_schema or "
+                            + what
+                            + "_schema_id");
+        }
+        try {
+            return record.withPrefixed(isKey, schema.encoder().ofJson(json), schema.encoder());
+        } catch (Misfit e) {
+            throw refused(MISFIT, "record " + index + ": the " + what + " " + e.getMessage());
+        }
+    }
+
+    private static ProblemException refused(int code, String detail) {
+        return new ProblemException(
+                new Problem(
+                        422,
+                        code,
+                        "schema-misfit",
+                        "Record does not match the schema",
+                        detail,
+                        false));
+    }
+}

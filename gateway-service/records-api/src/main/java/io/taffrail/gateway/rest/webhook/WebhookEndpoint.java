@@ -1,0 +1,354 @@
+package io.taffrail.gateway.rest.webhook;
+
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+
+import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.PlanRequest;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.http.route.RouteMatch;
+import io.taffrail.gateway.http.route.RouteServlet;
+import io.taffrail.gateway.json.JsonFields;
+import io.taffrail.gateway.json.JsonObject;
+import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
+import io.taffrail.gateway.queue.DeadLetterCopies;
+import io.taffrail.gateway.queue.QueueServices;
+import io.taffrail.gateway.rest.peer.PeerClient;
+import io.taffrail.gateway.rest.queue.QueueAdministration;
+import io.taffrail.gateway.rest.queue.QueueEndpoint;
+import io.taffrail.gateway.webhook.AllowList;
+import io.taffrail.gateway.webhook.Secrets;
+import io.taffrail.gateway.webhook.WebhookDefinitions;
+import io.taffrail.gateway.webhook.WebhookServices;
+import io.taffrail.gateway.webhook.WebhookWorkers;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.access.Webhook;
+import io.taffrail.kernel.access.Webhook.Secret;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.QueueStateTopic;
+import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Plan;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Validates, authorizes and handles the requests under {@code /topics/{t}/webhooks}. */
+public final class WebhookEndpoint {
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+    private static final int CONCURRENCY_DEFAULT = 32;
+    private static final int CONCURRENCY_MAX = 256;
+    private static final long OVERLAP_MS_DEFAULT = 86_400_000;
+    private static final long OVERLAP_MS_MAX = 30 * OVERLAP_MS_DEFAULT;
+
+    /** The body of a PUT request. */
+    private record Put(
+            URI url, @Nullable Secret secret, int concurrency, List<ConfigChange> configs) {}
+
+    private final WebhookWorkers workers;
+    private final QueueServices services;
+    private final WebhookDefinitions definitions;
+    private final WebhookOwners owners;
+    private final WebhookViews views;
+    private final BodyReader bodies;
+
+    public WebhookEndpoint(WebhookWorkers workers, PeerClient peers, BodyReader bodies) {
+        this.workers = workers;
+        this.services = workers.services().queues();
+        this.definitions = new WebhookDefinitions(workers);
+        this.owners = new WebhookOwners(workers, peers);
+        this.views = new WebhookViews(services, owners);
+        this.bodies = bodies;
+    }
+
+    public void addTo(RouteServlet servlet) {
+        servlet.on("webhooks.list", uncached((call, path) -> list(call, path.topic())));
+        servlet.on("webhooks.describe", uncached((call, path) -> describe(call, id(path))));
+        servlet.on("webhooks.put", uncached((call, path) -> put(call, id(path))));
+        servlet.on("webhooks.delete", uncached((call, path) -> delete(call, id(path))));
+        servlet.on("webhooks.rotate", uncached((call, path) -> rotate(call, id(path))));
+        servlet.on("webhooks.test", uncached((call, path) -> test(call, id(path))));
+        servlet.on("webhooks.attempts", uncached((call, path) -> attempts(call, id(path))));
+    }
+
+    private static RouteServlet.Handler uncached(RouteServlet.Handler handler) {
+        return (call, path) -> {
+            call.response().setHeader("Cache-Control", "no-store");
+            handler.handle(call, path);
+        };
+    }
+
+    private static Webhook.Id id(RouteMatch path) {
+        return new Webhook.Id(path.topic(), path.get("name"));
+    }
+
+    private void describe(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
+        authorize(call, id, Operation.DESCRIBE);
+        send(call, 200, views.details(call, existing(id)));
+    }
+
+    private void test(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
+        authorize(call, id, Operation.READ);
+        var _ = QueueEndpoint.body(bodies, call, WebhookEndpoint::noFields);
+        Webhook webhook = existing(id);
+        if (!owners.forward(call, id)) {
+            send(call, 200, WebhookViews.attempt(orProblem(workers.test(webhook))));
+        }
+    }
+
+    private void attempts(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
+        authorize(call, id, Operation.READ);
+        var _ = existing(id);
+        if (!owners.forward(call, id)) {
+            var attempts = orProblem(workers.attempts(id)).stream().map(WebhookViews::attempt);
+            send(call, 200, Map.of("attempts", attempts.toList()));
+        }
+    }
+
+    private static JsonFields noFields(JsonFields fields) {
+        if (!fields.byName().isEmpty()) {
+            throw new IllegalArgumentException("a test request has no fields: omit the body");
+        }
+        return fields;
+    }
+
+    private void list(HttpCall call, String topic) throws IOException, InterruptedException {
+        if (topic.equals(WebhookViews.ALL_TOPICS)) {
+            orProblem(call.caller().end());
+        } else {
+            call.require(Operation.DESCRIBE, ResourceKind.TOPIC, topic);
+        }
+        List<Object> found = views.list(call, topic);
+        if (found.isEmpty() && !topic.equals(WebhookViews.ALL_TOPICS)) {
+            var _ = orProblem(services.metadata().topic(topic));
+        }
+        send(call, 200, Map.of("webhooks", found));
+    }
+
+    private void put(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
+        authorize(call, id, Operation.READ);
+        var _ = orProblem(services.metadata().topic(id.topic()));
+        orProblem(QueueStateTopic.unsupported(services.metadata().image()));
+        Webhook before = find(id);
+        Put asked = QueueEndpoint.body(bodies, call, fields -> parse(fields, id, before));
+        if (!asked.configs.isEmpty()) {
+            call.require(Operation.ALTER_CONFIGS, ResourceKind.GROUP, id.group());
+        }
+        WebhookServices shared = workers.services();
+        String objection = shared.targets().objection(asked.url, shared.resolver());
+        if (objection != null) {
+            orProblem(new Rejected(Rejection.POLICY_VIOLATION, objection));
+        }
+        var webhook =
+                new Webhook(
+                        id,
+                        UUID.randomUUID(),
+                        asked.url.toString(),
+                        asked.concurrency,
+                        call.caller().caller(),
+                        services.clock().nowMs(),
+                        before != null
+                                ? before.secrets()
+                                : List.of(
+                                        Objects.requireNonNullElseGet(
+                                                asked.secret, Secrets::generate)));
+        short level = services.metadata().image().featureLevel(RulesLevels.FEATURE);
+        if (webhook.hasUnderscoreInHost() && level < RulesLevels.NOTIFICATIONS) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "a host with an underscore requires %s level %d, but the cluster is at level %d: raise the level, or use another host name"
+                                    .formatted(
+                                            RulesLevels.FEATURE,
+                                            RulesLevels.NOTIFICATIONS,
+                                            level)));
+        }
+        Map<String, String> stored =
+                services.metadata().image().configs(ConfigResource.group(id.group()));
+        List<ConfigChange> requested =
+                DeadLetterCopies.addTo(asked.configs, services.metadata().image(), id.group());
+        List<ConfigChange> changes =
+                before == null ? definitions.withDefaults(id, requested) : requested;
+        QueueAdministration.authorizeDeadLetters(
+                call, services.metadata().image(), id.group(), changes);
+        PlanRequest.of(call.request())
+                .confirm(
+                        () -> plan(webhook, before, changes, stored),
+                        () -> orProblem(definitions.validate(id, changes, webhook.creator())));
+        var _ = orProblem(definitions.put(webhook, before, changes));
+        Map<String, @Nullable Object> json = views.details(call, webhook);
+        if (before == null) {
+            json.put("secret", webhook.secrets().getFirst().text());
+        }
+        send(call, before == null ? 201 : 200, json);
+    }
+
+    private static Put parse(JsonFields fields, Webhook.Id id, @Nullable Webhook before) {
+        if (!NAME.matcher(id.name()).matches()) {
+            throw new IllegalArgumentException(
+                    "'%s' is not a valid webhook name: use 1 to 64 letters, digits, '.', '_' and '-', starting with a letter or digit"
+                            .formatted(id.name()));
+        }
+        if (id.topic().equals(QueueStateTopic.NAME)) {
+            throw new IllegalArgumentException(
+                    "topic %s cannot have a webhook, because each delivery writes a record to it: use another topic"
+                            .formatted(id.topic()));
+        }
+        fields.only("a webhook", Set.of("url", "secret", "concurrency", "configs"));
+        if (!fields.has("url")) {
+            throw new IllegalArgumentException(
+                    "\"url\" is missing: send a body such as {\"url\":\"https://example.com/orders\"}");
+        }
+        long concurrency =
+                fields.number(
+                        "concurrency", before == null ? CONCURRENCY_DEFAULT : before.concurrency());
+        if (concurrency < 1 || concurrency > CONCURRENCY_MAX) {
+            throw new IllegalArgumentException(
+                    "\"concurrency\" is %d: use 1 to %d".formatted(concurrency, CONCURRENCY_MAX));
+        }
+        Secret secret = fields.has("secret") ? Secrets.parse(fields.text("secret", "")) : null;
+        if (secret != null && before != null && !before.secrets().getFirst().equals(secret)) {
+            throw new IllegalArgumentException(
+                    id + " has another secret: omit \"secret\", or rotate it");
+        }
+        JsonObject configs = fields.get("configs");
+        return new Put(
+                AllowList.parse(fields.text("url", "")),
+                secret,
+                (int) concurrency,
+                configs == null
+                        ? List.of()
+                        : QueueAdministration.changes(new JsonFields(Map.of("configs", configs))));
+    }
+
+    private Plan plan(
+            Webhook webhook,
+            @Nullable Webhook before,
+            List<ConfigChange> changes,
+            Map<String, String> stored) {
+        List<Map<String, @Nullable Object>> targets = new ArrayList<>();
+        targets.add(target(webhook.id(), before));
+        targets.add(change("url", before == null ? null : before.url(), webhook.url()));
+        targets.add(
+                change(
+                        "concurrency",
+                        before == null ? null : before.concurrency(),
+                        webhook.concurrency()));
+        changes.forEach(
+                each -> targets.add(change(each.name(), stored.get(each.name()), each.value())));
+        return new Plan("put_webhook", targets);
+    }
+
+    private static Map<String, @Nullable Object> change(
+            String name, @Nullable Object before, @Nullable Object after) {
+        return Plan.target("name", name, "before", before, "after", after);
+    }
+
+    private Map<String, @Nullable Object> target(Webhook.Id id, @Nullable Webhook current) {
+        TopicImage topic = services.metadata().image().topic(id.topic());
+        return Plan.target(
+                "topic_name",
+                id.topic(),
+                "topic_id",
+                topic == null ? null : topic.id().toString(),
+                "webhook",
+                id.name(),
+                "revision",
+                current == null ? null : current.revision().toString());
+    }
+
+    private void rotate(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
+        authorize(call, id, Operation.READ);
+        Webhook before = existing(id);
+        List<Secret> secrets = QueueEndpoint.body(bodies, call, fields -> rotated(before, fields));
+        PlanRequest.of(call.request())
+                .confirm(() ->
+                        new Plan(
+                                "rotate_webhook_secret",
+                                List.of(
+                                        target(id, before),
+                                        change(
+                                                "secret_count",
+                                                Secrets.active(
+                                                                before.secrets(),
+                                                                services.clock().nowMs())
+                                                        .size(),
+                                                secrets.size()))));
+        Webhook after = before.withSecrets(UUID.randomUUID(), secrets);
+        var _ = orProblem(definitions.store(id, after, before, call.caller().caller()));
+        send(call, 200, Map.of("secret", secrets.getFirst().text()));
+    }
+
+    private List<Secret> rotated(Webhook webhook, JsonFields fields) {
+        long overlapMs =
+                fields.only("a rotation", Set.of("secret", "overlap_ms"))
+                        .number("overlap_ms", OVERLAP_MS_DEFAULT);
+        if (overlapMs > OVERLAP_MS_MAX) {
+            throw new IllegalArgumentException(
+                    "\"overlap_ms\" is %d: use 0 to %d".formatted(overlapMs, OVERLAP_MS_MAX));
+        }
+        Secret next =
+                fields.has("secret")
+                        ? Secrets.parse(fields.text("secret", ""))
+                        : Secrets.generate();
+        return Secrets.rotate(webhook.secrets(), next, overlapMs, services.clock().nowMs());
+    }
+
+    private void delete(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
+        authorize(call, id, Operation.DELETE);
+        Webhook webhook = existing(id);
+        PlanRequest plan = PlanRequest.of(call.request());
+        if (!plan.isDryRun() && owners.forward(call, id)) {
+            if (call.response().getStatus() == 204) {
+                definitions.awaitReplaced(id, webhook);
+            }
+            return;
+        }
+        plan.confirm(() -> new Plan("delete_webhook", List.of(target(id, webhook))));
+        var _ = orProblem(definitions.delete(webhook, call.caller().caller()));
+        call.empty(204);
+    }
+
+    /** The route table has only the permission on the topic. */
+    private static void authorize(HttpCall call, Webhook.Id id, Operation onGroup) {
+        // A webhook would outlive the token, and ignore its restrictions.
+        if (call.caller().scope() != null) {
+            orProblem(
+                    new Rejected(
+                            Rejection.GROUP_AUTHORIZATION_FAILED,
+                            "a browser token is not valid for webhooks: use a password or an API key"));
+        }
+        call.require(onGroup, ResourceKind.GROUP, id.group());
+    }
+
+    private @Nullable Webhook find(Webhook.Id id) {
+        return orProblem(services.metadata().known()).access().webhooks().get(id);
+    }
+
+    private Webhook existing(Webhook.Id id) {
+        Webhook webhook = find(id);
+        if (webhook == null) {
+            throw new ProblemException(
+                    Problem.notFound(
+                            "%s does not exist: create it, or list the webhooks at /topics/%s/webhooks"
+                                    .formatted(id, id.topic())));
+        }
+        return webhook;
+    }
+
+    private static void send(HttpCall call, int status, Object body) throws IOException {
+        call.json(status, JsonMapper.shared().writeValueAsBytes(body));
+    }
+}

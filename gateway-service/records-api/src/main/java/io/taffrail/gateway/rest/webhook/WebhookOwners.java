@@ -1,0 +1,144 @@
+package io.taffrail.gateway.rest.webhook;
+
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.rest.peer.PathSegment;
+import io.taffrail.gateway.rest.peer.PeerClient;
+import io.taffrail.gateway.webhook.WebhookWorkers;
+import io.taffrail.kernel.access.Webhook;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Reaches the gateways that deliver webhooks, which alone know their states and attempts. */
+final class WebhookOwners {
+
+    /** Longer than a test request. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(25);
+
+    private static final String UNKNOWN = "unknown";
+
+    record Status(String state, @Nullable String problem) {}
+
+    private final WebhookWorkers workers;
+    private final PeerClient peers;
+
+    WebhookOwners(WebhookWorkers workers, PeerClient peers) {
+        this.workers = workers;
+        this.peers = peers;
+    }
+
+    /** Null if this gateway must respond itself. */
+    private @Nullable NodeImage peerOf(HttpCall call, Webhook.Id id) {
+        MetadataImage image = workers.services().queues().metadata().image();
+        NodeImage owner = image.node(WebhookWorkers.owner(id, image));
+        return owner != null && peers.isPeer(owner) && !PeerClient.isForwarded(call) ? owner : null;
+    }
+
+    /** Has the webhook's gateway respond to a request without a body, unless it is this one. */
+    boolean forward(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
+        NodeImage owner = peerOf(call, id);
+        if (owner == null) {
+            return false;
+        }
+        String query = call.request().getQueryString();
+        HttpRequest request =
+                peers.request(
+                                call,
+                                owner,
+                                call.path() + (query == null ? "" : "?" + query),
+                                TIMEOUT)
+                        .method(call.method(), BodyPublishers.noBody())
+                        .build();
+        HttpResponse<byte[]> response;
+        try {
+            response = peers.send(request, BodyHandlers.ofByteArray());
+        } catch (IOException e) {
+            throw new ProblemException(
+                    Problem.of(
+                            new Rejected(
+                                    Rejection.COORDINATOR_NOT_AVAILABLE,
+                                    "%s, and it delivers %s: retry"
+                                            .formatted(PeerClient.describe(owner, e), id))));
+        }
+        call.response().setStatus(response.statusCode());
+        for (String name : List.of("Content-Type", "Retry-After")) {
+            response.headers()
+                    .firstValue(name)
+                    .ifPresent(value -> call.response().setHeader(name, value));
+        }
+        call.response().getOutputStream().write(response.body());
+        return true;
+    }
+
+    /**
+     * Sends one request to each other gateway that delivers some of the webhooks.
+     *
+     * @param topic of all of them, or {@code *}
+     */
+    Map<Webhook.Id, Status> statuses(HttpCall call, String topic, List<Webhook.Id> ids)
+            throws InterruptedException {
+        Map<Integer, Map<Webhook.Id, Status>> byPeer = new HashMap<>();
+        Map<Webhook.Id, Status> all = new HashMap<>();
+        for (Webhook.Id id : ids) {
+            NodeImage owner = peerOf(call, id);
+            if (owner == null) {
+                all.put(
+                        id,
+                        workers.status(id)
+                                .fold(
+                                        own -> new Status(own.state().label(), own.problem()),
+                                        why -> new Status(UNKNOWN, why.message())));
+                continue;
+            }
+            if (!byPeer.containsKey(owner.id())) {
+                byPeer.put(owner.id(), statusesAt(call, topic, owner));
+            }
+            var unknown =
+                    new Status(UNKNOWN, "gateway " + owner.id() + " did not report its state");
+            all.put(id, byPeer.getOrDefault(owner.id(), Map.of()).getOrDefault(id, unknown));
+        }
+        return all;
+    }
+
+    private Map<Webhook.Id, Status> statusesAt(HttpCall call, String topic, NodeImage peer)
+            throws InterruptedException {
+        String target = "/topics/" + PathSegment.of(topic) + "/webhooks";
+        HttpResponse<byte[]> response;
+        try {
+            response =
+                    peers.send(
+                            peers.request(call, peer, target, PeerClient.CONNECT).build(),
+                            BodyHandlers.ofByteArray());
+        } catch (IOException e) {
+            return Map.of();
+        }
+        Map<Webhook.Id, Status> found = new HashMap<>();
+        if (response.statusCode() == 200) {
+            for (JsonNode each : JsonMapper.shared().readTree(response.body()).path("webhooks")) {
+                found.put(
+                        new Webhook.Id(each.path("topic").asString(), each.path("name").asString()),
+                        new Status(
+                                each.path("state").asString(),
+                                each.hasNonNull("problem")
+                                        ? each.get("problem").asString()
+                                        : null));
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,163 @@
+package io.taffrail.gateway.rest.webhook;
+
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+
+import io.taffrail.gateway.delivery.Attempt;
+import io.taffrail.gateway.delivery.RecordId;
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.queue.QueueServices;
+import io.taffrail.gateway.rest.peer.PeerClient;
+import io.taffrail.gateway.rest.queue.QueueAdministration;
+import io.taffrail.gateway.rest.webhook.WebhookOwners.Status;
+import io.taffrail.gateway.webhook.Secrets;
+import io.taffrail.gateway.webhook.WebhookStatus.State;
+import io.taffrail.gateway.webhook.WebhookWorkers;
+import io.taffrail.kernel.access.Access;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.access.Webhook;
+import io.taffrail.kernel.metadata.PartitionImage;
+import io.taffrail.protocol.wire.QueueCounts;
+import io.taffrail.protocol.wire.QueueResult;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Webhooks and attempts as JSON. Nothing here contains a secret. */
+final class WebhookViews {
+
+    /** No topic can have this name. */
+    static final String ALL_TOPICS = "*";
+
+    private final QueueServices services;
+    private final WebhookOwners owners;
+    private final QueueAdministration queues;
+
+    WebhookViews(QueueServices services, WebhookOwners owners) {
+        this.services = services;
+        this.owners = owners;
+        this.queues = new QueueAdministration(services);
+    }
+
+    /** Those that the caller may describe. Another gateway needs only their states. */
+    List<Object> list(HttpCall call, String topic) throws InterruptedException {
+        Access caller = call.caller().now();
+        List<Webhook> found =
+                orProblem(services.metadata().known()).access().webhooks().values().stream()
+                        .filter(each -> topic.equals(ALL_TOPICS) || each.id().topic().equals(topic))
+                        .filter(each ->
+                                caller.allows(
+                                                Operation.DESCRIBE,
+                                                ResourceKind.TOPIC,
+                                                each.id().topic())
+                                        && caller.allows(
+                                                Operation.DESCRIBE,
+                                                ResourceKind.GROUP,
+                                                each.id().group()))
+                        .toList();
+        List<Webhook.Id> ids = found.stream().map(Webhook::id).toList();
+        var counts =
+                ids.stream()
+                        .filter(_ -> !PeerClient.isForwarded(call))
+                        .map(id -> counts(call, id))
+                        .toList();
+        Map<Webhook.Id, Status> statuses = owners.statuses(call, topic, ids);
+        List<Object> all = new ArrayList<>();
+        for (int i = 0; i < ids.size(); i++) {
+            Webhook.Id id = ids.get(i);
+            var json = definition(call, found.get(i), statuses);
+            if (!counts.isEmpty()) {
+                counts.get(i)
+                        .join()
+                        .accept(
+                                known ->
+                                        addQueue(
+                                                json,
+                                                queues.summary(id.topic(), id.group(), known),
+                                                known),
+                                _ -> {});
+            }
+            all.add(json);
+        }
+        return all;
+    }
+
+    Map<String, @Nullable Object> details(HttpCall call, Webhook webhook)
+            throws InterruptedException {
+        Webhook.Id id = webhook.id();
+        var counts = counts(call, id);
+        var json = definition(call, webhook, owners.statuses(call, id.topic(), List.of(id)));
+        counts.join()
+                .accept(
+                        known ->
+                                addQueue(
+                                        json,
+                                        queues.details(call, id.topic(), id.group(), known),
+                                        known),
+                        _ -> {});
+        return json;
+    }
+
+    /** Only the partition leaders know that dead letters cannot be written. */
+    private static void addQueue(
+            Map<String, @Nullable Object> json, Object queue, List<QueueResult> partitions) {
+        json.put("queue", queue);
+        for (QueueResult each : partitions) {
+            QueueCounts counts = each.counts();
+            if (counts != null
+                    && counts.problem() != null
+                    && State.ACTIVE.label().equals(json.get("state"))) {
+                json.put("problem", counts.problem());
+            }
+        }
+    }
+
+    private CompletableFuture<Answer<List<QueueResult>>> counts(HttpCall call, Webhook.Id id) {
+        return services.directory()
+                .thenRequest(all -> all.of(id.topic(), id.group(), call.caller().now()).counts());
+    }
+
+    private Map<String, @Nullable Object> definition(
+            HttpCall call, Webhook webhook, Map<Webhook.Id, Status> statuses) {
+        Webhook.Id id = webhook.id();
+        Status status = Objects.requireNonNull(statuses.get(id));
+        boolean mayRead =
+                call.caller().now().allows(Operation.READ, ResourceKind.GROUP, id.group());
+        int gateway = WebhookWorkers.owner(id, services.metadata().image());
+        var json = new LinkedHashMap<String, @Nullable Object>();
+        json.put("topic", id.topic());
+        json.put("name", id.name());
+        json.put("url", mayRead ? webhook.url() : webhook.origin());
+        json.put("group", id.group());
+        json.put("creator", webhook.creator().principal().toString());
+        json.put("concurrency", webhook.concurrency());
+        json.put(
+                "secret_count", Secrets.active(webhook.secrets(), services.clock().nowMs()).size());
+        json.put("gateway", gateway == PartitionImage.NO_COORDINATOR ? null : gateway);
+        json.put("state", status.state());
+        json.put("problem", status.problem());
+        json.put("queue", null);
+        return json;
+    }
+
+    static Map<String, @Nullable Object> attempt(Attempt attempt) {
+        RecordId record = attempt.record();
+        var json = new LinkedHashMap<String, @Nullable Object>();
+        json.put("id", attempt.id());
+        json.put("time", Instant.ofEpochMilli(attempt.startMs()).toString());
+        json.put("partition", record == null ? null : record.partition());
+        json.put("offset", record == null ? null : record.offset());
+        json.put("outcome", attempt.outcome().label());
+        json.put("status", attempt.status());
+        json.put("duration_ms", attempt.durationNs() / 1_000_000);
+        json.put("error", attempt.error());
+        json.put("response", attempt.response());
+        return json;
+    }
+}

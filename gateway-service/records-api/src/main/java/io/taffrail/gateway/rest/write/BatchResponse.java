@@ -1,0 +1,68 @@
+package io.taffrail.gateway.rest.write;
+
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.json.IsoTime;
+import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.link.Acks;
+import io.taffrail.kernel.fault.Rejected;
+import java.io.IOException;
+import java.util.Set;
+
+/** The response to a produce request with many records. */
+final class BatchResponse {
+    private BatchResponse() {}
+
+    static void send(HttpCall call, Outcomes outcomes, Set<String> warnings) throws IOException {
+        try (outcomes) {
+            int okStatus = ProduceRequest.acks(call) == Acks.NONE ? 202 : 200;
+            if (ProduceRequest.isAsync(call) && outcomes.refusedCount() == 0) {
+                call.empty(call.flag("async") ? 204 : 202);
+            } else if (outcomes.refusedCount() == 0
+                    && "minimal".equals(call.preference("return"))) {
+                call.empty(okStatus == 200 ? 204 : okStatus);
+            } else {
+                sendResults(call, outcomes, okStatus, warnings);
+            }
+        }
+    }
+
+    private static void sendResults(
+            HttpCall call, Outcomes outcomes, int okStatus, Set<String> warnings)
+            throws IOException {
+        int failed = outcomes.refusedCount();
+        int status = failed == 0 ? okStatus : 207;
+        Rejected lastRefusal = outcomes.lastRefusal();
+        if (lastRefusal != null && failed == outcomes.count()) {
+            Problem problem = Problem.of(lastRefusal);
+            status = problem.status();
+            if (problem.retryable()) {
+                call.response().setHeader("Retry-After", Long.toString(problem.retryAfterS()));
+            }
+        }
+        var answer = new JsonAnswer(call, status, "application/json");
+        JsonBytes out = answer.part();
+        var time = new IsoTime();
+        out.ascii("{\"results\":[");
+        outcomes.forEach((index, partition, offset, timestampMs, refusal) -> {
+            out.ascii(index == 0 ? "{" : ",{");
+            if (refusal != null) {
+                out.ascii("\"error\":");
+                Problem.of(refusal).appendError(out);
+            } else {
+                RecordPosition.append(out, partition, offset, timestampMs, time);
+            }
+            out.raw((byte) '}');
+            answer.sendIfFull();
+        });
+        out.ascii("],\"ok\":").number(outcomes.count() - failed);
+        out.ascii(",\"failed\":").number(failed);
+        String before = ",\"warnings\":[";
+        for (String warning : warnings) {
+            out.ascii(before).string(warning);
+            before = ",";
+        }
+        out.ascii(warnings.isEmpty() ? "}\n" : "]}\n");
+        answer.end();
+    }
+}

@@ -1,0 +1,192 @@
+package io.taffrail.gateway.rest.write;
+
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.DataFormat;
+import io.taffrail.gateway.memory.HeldBytes;
+import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
+import io.taffrail.gateway.schema.TopicSubjects;
+import io.taffrail.schema.csv.CsvException;
+import io.taffrail.schema.csv.CsvOptions;
+import io.taffrail.schema.csv.CsvRecords;
+import io.taffrail.schema.format.ParsedSchema;
+import io.taffrail.text.TextException;
+import io.taffrail.text.TextReader;
+import java.io.InputStream;
+import java.io.Reader;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A produce request with {@code mode=csv}. Only the next rows of its body are on the heap. */
+final class CsvRows {
+    private static final String SOURCE = "the body";
+    private static final int PORTION_BYTES = 256 * 1024;
+
+    /** The rows as JSON, their encoded form, the batch that they go into, and its copy. */
+    private static final int HEAP_PER_BYTE = 5;
+
+    /** The parser's buffer, the cell, and the JSON as a string and as bytes. */
+    private static final int HEAP_PER_ROW_CHAR = 8;
+
+    /** The sample, and its rows for each separator that is tried. */
+    private static final int HEAP_PER_SAMPLE_CHAR = 32;
+
+    private final CsvOptions options;
+    private final ProduceRequest request;
+    private final DataFormat keyFormat;
+    private final CsvRecords.Target target;
+    private final boolean hasCharset;
+    private final Set<String> warnings = new LinkedHashSet<>();
+
+    /**
+     * @throws ProblemException for invalid parameters
+     */
+    CsvRows(HttpCall call, KnownSchemas schemas, String topic, int recordBytesMax) {
+        try {
+            this.options = CsvOptions.parse(call::query, name -> name);
+        } catch (CsvException e) {
+            throw problem(e);
+        }
+        this.request = ProduceRequest.of(call);
+        if (request.key() != null && options.keyColumn() != null) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "The request has both a key and key_column. Omit one of them."));
+        }
+        this.keyFormat = call.dataFormat("key_format");
+        // The schema may have been registered just now, at another gateway.
+        schemas.catchUp();
+        TopicSubjects subjects = TopicSubjects.of(topic);
+        this.target =
+                new CsvRecords.Target(
+                        schema(call, "key_schema_id", schemas, subjects.key()),
+                        schema(call, "value_schema_id", schemas, subjects.value()),
+                        Math.clamp(recordBytesMax, CsvRecords.SAMPLE_CHARS, 1 << 30));
+        String contentType = call.request().getContentType();
+        this.hasCharset =
+                contentType != null && contentType.toLowerCase(Locale.ROOT).contains("charset");
+    }
+
+    static boolean isRequested(HttpCall call) {
+        return "csv".equals(call.query("mode"));
+    }
+
+    private static @Nullable ParsedSchema schema(
+            HttpCall call, String parameter, KnownSchemas schemas, String subject) {
+        KnownSchema named = RequestedEncoding.schema(call, parameter, schemas);
+        return named != null
+                ? named.schema()
+                : orProblem(schemas.latest(subject)).map(KnownSchema::schema).orElse(null);
+    }
+
+    private static ProblemException problem(CsvException e) {
+        String detail = String.valueOf(e.getMessage());
+        return new ProblemException(
+                e.isSchemaViolation() ? Problem.unprocessable(detail) : Problem.badRequest(detail));
+    }
+
+    /** What was assumed or skipped while the body was read. */
+    Set<String> warnings() {
+        return warnings;
+    }
+
+    /**
+     * @param body in UTF-8 if it had a byte-order mark or a charset
+     */
+    RecordSource records(HeldBytes body, long nowMs) {
+        InputStream bytes = body.stream();
+        Reader text =
+                hasCharset
+                        ? TextReader.strict(bytes, SOURCE, UTF_8)
+                        : TextReader.detecting(bytes, SOURCE, warnings::add);
+        return new Portions(text, body.size(), nowMs);
+    }
+
+    private final class Portions implements RecordSource {
+        private final Reader text;
+        private final long bodyBytes;
+        private final long nowMs;
+        private @Nullable CsvRecords rows;
+        private CsvRecords.@Nullable Converted ahead;
+
+        Portions(Reader text, long bodyBytes, long nowMs) {
+            this.text = text;
+            this.bodyBytes = bodyBytes;
+            this.nowMs = nowMs;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return rows == null || ahead != null;
+        }
+
+        @Override
+        public long nextHeapBytes() {
+            long sampleChars = rows == null ? Math.min(bodyBytes, CsvRecords.SAMPLE_CHARS) : 0;
+            return (long) HEAP_PER_BYTE * PORTION_BYTES
+                    + HEAP_PER_ROW_CHAR * Math.min(bodyBytes, target.rowCharsMax())
+                    + HEAP_PER_SAMPLE_CHAR * sampleChars;
+        }
+
+        @Override
+        public List<NewRecord> next() {
+            try {
+                return read(rows == null ? start() : rows);
+            } catch (CsvException e) {
+                throw problem(e);
+            } catch (TextException e) {
+                throw new ProblemException(Problem.badRequest(String.valueOf(e.getMessage())));
+            }
+        }
+
+        /** Not in the constructor, which runs before memory is reserved. */
+        private CsvRecords start() {
+            rows = new CsvRecords(text, options, target, warnings::add);
+            ahead = rows.next();
+            return rows;
+        }
+
+        private List<NewRecord> read(CsvRecords from) {
+            List<NewRecord> records = new ArrayList<>();
+            long bytes = 0;
+            while (ahead != null && bytes < PORTION_BYTES && records.size() < PORTION_RECORDS) {
+                byte[] key = ahead.key();
+                bytes += ahead.value().length + (key == null ? 0 : key.length);
+                records.add(
+                        new ProduceRequest(
+                                        key(key),
+                                        request.partition(),
+                                        request.timestampMs(),
+                                        request.headers())
+                                .record(ahead.value(), nowMs));
+                ahead = from.next();
+            }
+            return records;
+        }
+
+        private byte @Nullable [] key(byte @Nullable [] cell) {
+            if (cell == null) {
+                return request.key();
+            }
+            if (target.keys() != null) {
+                return cell;
+            }
+            if (keyFormat == DataFormat.BASE64) {
+                return ProduceRequest.base64Key("the key", new String(cell, UTF_8));
+            }
+            return keyFormat.isNumber()
+                    ? ProduceRequest.numericKey(new String(cell, UTF_8), keyFormat)
+                    : cell;
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package io.taffrail.gateway.rest.write;
+
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.idempotency.IdempotencyKey;
+import io.taffrail.gateway.idempotency.IdempotentWrites;
+import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.produce.TopicDirectory;
+import io.taffrail.gateway.rest.write.RequestKey.Hashes;
+import io.taffrail.gateway.transaction.AtomicWrite;
+import io.taffrail.gateway.transaction.Places;
+import io.taffrail.gateway.transaction.TopicRecord;
+import io.taffrail.kernel.access.QuotaKey;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.TopicImage;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+
+/**
+ * Writes the records of a request that has an idempotency key: all of them or none, and once. The
+ * header {@code Idempotency-Replayed} tells a repeated request. Any refusal is an answer to the
+ * whole request, and leaves the key free.
+ */
+public final class KeyedSender {
+
+    static final String REPLAYED = "Idempotency-Replayed";
+
+    /** Rejections of the content. A caller without permission learns nothing about a key. */
+    private static final Set<Integer> MAY_HAVE_BEEN_VALID = Set.of(400, 404, 413, 422);
+
+    private final TopicDirectory topics;
+    private final IdempotentWrites writes;
+    private final IntConsumer recordsIn;
+    private final Runnable onRepeated;
+
+    /**
+     * @param recordsIn counts the records that were taken
+     * @param onRepeated told of each request that was carried out before
+     */
+    public KeyedSender(
+            TopicDirectory topics,
+            IdempotentWrites writes,
+            IntConsumer recordsIn,
+            Runnable onRepeated) {
+        this.topics = topics;
+        this.writes = writes;
+        this.recordsIn = recordsIn;
+        this.onRepeated = onRepeated;
+    }
+
+    /**
+     * Writes to one topic, and waits for the commit.
+     *
+     * @param key that has taken the body
+     */
+    Places send(
+            HttpCall call,
+            RequestKey key,
+            TopicImage topic,
+            Supplier<Answer<AtomicWrite>> validation) {
+        return send(call, () -> key.finish(call.caller(), topic), validation);
+    }
+
+    /** The same for a transaction. */
+    Places send(
+            HttpCall call,
+            RequestKey key,
+            AtomicWrite requested,
+            Supplier<Answer<AtomicWrite>> validation) {
+        return send(call, () -> key.finish(call.caller(), topicIds(requested)), validation);
+    }
+
+    private List<String> topicIds(AtomicWrite write) {
+        MetadataImage image = topics.image();
+        return write.records().stream()
+                .map(TopicRecord::topic)
+                .distinct()
+                .map(name ->
+                        image.topic(name) instanceof TopicImage topic ? topic.id().toString() : "")
+                .toList();
+    }
+
+    /**
+     * @param hashing called after the validation, which may create topics
+     * @param validation by today's schemas and settings, which may reject what an earlier request
+     *     with this key has written
+     */
+    private Places send(
+            HttpCall call, Supplier<Hashes> hashing, Supplier<Answer<AtomicWrite>> validation) {
+        AtomicWrite write;
+        try {
+            write = orProblem(validation.get());
+        } catch (ProblemException invalid) {
+            if (!MAY_HAVE_BEEN_VALID.contains(invalid.problem().status())) {
+                throw invalid;
+            }
+            Hashes hashes = hashing.get();
+            return replay(
+                    call,
+                    findLegacy(call, hashes)
+                            .or(() -> orProblem(writes.find(current(hashes)).join()))
+                            .orElseThrow(() -> invalid));
+        }
+        Hashes hashes = hashing.get();
+        Written written =
+                findLegacy(call, hashes)
+                        .orElseGet(() -> orProblem(writes.write(current(hashes), write).join()));
+        if (written.isRepeated()) {
+            return replay(call, written);
+        }
+        recordsIn.accept(write.records().size());
+        call.caller().uses(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
+        return written.places();
+    }
+
+    /** Below that level, gateways of earlier releases must find the key too. */
+    private IdempotencyKey current(Hashes hashes) {
+        short level = topics.image().featureLevel(RulesLevels.FEATURE);
+        return level >= RulesLevels.SCOPED_IDEMPOTENCY_KEYS ? hashes.scoped() : hashes.legacy();
+    }
+
+    /** What the request wrote before the level was raised. */
+    private Optional<Written> findLegacy(HttpCall call, Hashes hashes) {
+        if (current(hashes).equals(hashes.legacy())) {
+            return Optional.empty();
+        }
+        Answer<Optional<Written>> found = writes.find(hashes.legacy()).join();
+        // A token shares its legacy keys with its user and the user's other tokens.
+        boolean isOfAnotherCaller =
+                call.caller().scope() != null
+                        && found instanceof Answer.Refused<Optional<Written>>(Rejected why)
+                        && why.reason() == Rejection.INVALID_RECORD;
+        return isOfAnotherCaller ? Optional.empty() : orProblem(found);
+    }
+
+    private Places replay(HttpCall call, Written written) {
+        onRepeated.run();
+        call.response().setHeader(REPLAYED, "true");
+        return written.places();
+    }
+
+    private static <T> T orProblem(Answer<T> response) {
+        return switch (response) {
+            case Answer.Given<T>(T value) -> value;
+            case Answer.Refused<T>(Rejected why) -> throw new ProblemException(problem(why));
+        };
+    }
+
+    private static Problem problem(Rejected why) {
+        return why.reason() == Rejection.DUPLICATE_RESOURCE
+                ? new Problem(409, 409, "under-way", "In progress", why.message(), true)
+                : Problem.of(why);
+    }
+}

@@ -1,0 +1,67 @@
+package io.taffrail.gateway.rest.write;
+
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.JsonStream;
+import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.kernel.runtime.Clock;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** Parses NDJSON of unknown length as it arrives. */
+record LineStream(NdjsonLines lines, int lineBytesMax, Clock clock) implements StreamWriter.Parser {
+
+    private static final int READ_BYTES = 64 * 1024;
+
+    @Override
+    public void read(InputStream body, JsonStream.Growth growth, StreamWriter out)
+            throws IOException, InterruptedException {
+        byte[] buffer = new byte[READ_BYTES];
+        int filled = 0;
+        for (int n = body.read(buffer, filled, buffer.length - filled);
+                n >= 0 && out.isOpen();
+                n = body.read(buffer, filled, buffer.length - filled)) {
+            filled += n;
+            int end = lines.wholeUntil(buffer, filled);
+            if (end > 0) {
+                send(buffer, end, out);
+                System.arraycopy(buffer, end, buffer, 0, filled - end);
+                filled -= end;
+            }
+            if (filled == buffer.length) {
+                if (filled >= lineBytesMax) {
+                    throw new ProblemException(
+                            Problem.tooLarge(
+                                    "a line is longer than " + lineBytesMax + " bytes: split it"));
+                }
+                int longer = Math.min(lineBytesMax, 2 * buffer.length);
+                growth.growTo(longer);
+                buffer = Arrays.copyOf(buffer, longer);
+            }
+        }
+        send(buffer, filled, out);
+    }
+
+    private void send(byte[] buffer, int end, StreamWriter out) throws InterruptedException {
+        int from = 0;
+        while (from < end && out.isOpen()) {
+            List<NewRecord> records = new ArrayList<>();
+            from =
+                    lines.read(
+                            buffer,
+                            from,
+                            end,
+                            clock.nowMs(),
+                            records,
+                            RecordSource.PORTION_RECORDS);
+            out.send(records);
+            Problem problem = lines.takeProblem();
+            if (problem != null) {
+                out.reject(problem);
+            }
+        }
+    }
+}

@@ -1,0 +1,270 @@
+package io.taffrail.gateway.rest.write;
+
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+
+import io.taffrail.gateway.body.Body;
+import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.PlanRequest;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.memory.HeldBytes;
+import io.taffrail.gateway.origin.ClientAddress;
+import io.taffrail.gateway.produce.BatchingProducer;
+import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.produce.RecordForm;
+import io.taffrail.gateway.produce.TopicDirectory;
+import io.taffrail.gateway.schema.KnownSchemas;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.kernel.runtime.Clock;
+import java.io.IOException;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code POST /topics/{t}/records}: any body is one record, as its bytes; NDJSON is a batch, and
+ * NDJSON of unknown length a stream. With {@code mode=csv} each row is a record. A CloudEvent is
+ * stored as Kafka's clients of it expect. {@code DELETE} writes a tombstone.
+ */
+public final class ProduceEndpoint {
+
+    private static final Set<String> LINES =
+            Set.of(
+                    "application/x-ndjson",
+                    "application/ndjson",
+                    "application/jsonl",
+                    NdjsonLines.SEQUENCE);
+
+    private final WritePipeline pipeline;
+    private final TopicDirectory topics;
+    private final BodyReader bodies;
+    private final KnownSchemas schemas;
+    private final Clock clock;
+
+    public ProduceEndpoint(WritePipeline pipeline, KnownSchemas schemas, Clock clock) {
+        this.pipeline = pipeline;
+        this.topics = pipeline.topics();
+        this.bodies = pipeline.bodies();
+        this.schemas = schemas;
+        this.clock = clock;
+    }
+
+    public void post(HttpCall call, String topicName) throws IOException, InterruptedException {
+        boolean hasEnvelopes = NdjsonLines.hasEnvelopes(call);
+        TopicImage topic = topic(call, topicName);
+        RequestKey key = key(call);
+        if (CsvRows.isRequested(call)) {
+            var rows = new CsvRows(call, schemas, topicName, topics.recordBytesMax(topicName));
+            BatchResponse.send(call, text(call, topic, key, rows::records), rows.warnings());
+        } else if (EventRequest.isBatch(call)) {
+            BatchResponse.send(call, events(call, topic, key), Set.of());
+        } else if (EventRequest.isEvent(call)) {
+            boolean isText = EventRequest.isStructured(call);
+            try (Body body =
+                    isText ? bodies.readText(call.request()) : bodies.read(call.request())) {
+                takeBody(key, body);
+                single(
+                        call,
+                        topic,
+                        EventRequest.event(call, body.bytes(), clock.nowMs(), isDataAlone(topic)),
+                        key);
+            }
+        } else if (!hasEnvelopes && !LINES.contains(call.mediaType())) {
+            // A retry may have been stored under an earlier size limit.
+            if (key == null) {
+                requireFits(call, topic);
+            }
+            try (Body body = bodies.read(call.request())) {
+                takeBody(key, body);
+                single(call, topic, record(call, body.bytes()), key);
+            }
+        } else {
+            lines(call, topic, key);
+        }
+    }
+
+    /** A schema of values is one of the data, in whatever mode an event comes. */
+    private boolean isDataAlone(TopicImage topic) {
+        return pipeline.form(topic) instanceof Answer.Given<RecordForm>(RecordForm form)
+                && form.values() != null;
+    }
+
+    /** The idempotency key of a request that can be repeated with the same answer. */
+    private static @Nullable RequestKey key(HttpCall call) {
+        RequestKey key = RequestKey.of(call);
+        if (key != null && ProduceRequest.acks(call) != Acks.ALL) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "with acks="
+                                    + call.query("acks")
+                                    + " writes are not confirmed, so an Idempotency-Key has no effect: omit one of them"));
+        }
+        return key;
+    }
+
+    private static void takeBody(@Nullable RequestKey key, Body body) {
+        if (key != null) {
+            key.take(body.bytes());
+        }
+    }
+
+    /** A body that is too large for the topic need not be held. */
+    private void requireFits(HttpCall call, TopicImage topic) {
+        long announced = call.request().getContentLengthLong();
+        boolean isPacked = call.header("Content-Encoding") != null;
+        int bytesMax = topics.recordBytesMax(topic.name());
+        boolean isTooLarge = !isPacked && announced > bytesMax && announced <= bodies.bytesMax();
+        // With a schema the stored record may be much shorter.
+        if (isTooLarge && !isDataAlone(topic)) {
+            throw new ProblemException(
+                    Problem.of(BatchingProducer.tooLarge(topic, announced, bytesMax)));
+        }
+    }
+
+    private NewRecord record(HttpCall call, byte[] body) {
+        boolean isTombstone = "true".equalsIgnoreCase(call.header("Kafka-Tombstone"));
+        if (isTombstone && body.length > 0) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "Kafka-Tombstone is true, but the body has "
+                                    + body.length
+                                    + " bytes: omit the body or the header"));
+        }
+        NewRecord record = ProduceRequest.of(call).record(isTombstone ? null : body, clock.nowMs());
+        return ProduceRequest.typed(call, record);
+    }
+
+    public void delete(HttpCall call, String topicName) throws IOException, InterruptedException {
+        NewRecord tombstone = ProduceRequest.of(call).record(null, clock.nowMs());
+        if (tombstone.key() == null) {
+            throw new ProblemException(
+                    Problem.badRequest("a tombstone requires a key: add ?key=.."));
+        }
+        RequestKey key = key(call);
+        PlanRequest.of(call.request())
+                .confirm(() -> KeyDeletions.ofTombstone(call, pipeline, topicName, tombstone));
+        single(call, topic(call, topicName), tombstone, key);
+    }
+
+    private TopicImage topic(HttpCall call, String name) {
+        return orProblem(topics.findOrCreate(name, call.caller()));
+    }
+
+    private void single(HttpCall call, TopicImage topic, NewRecord given, @Nullable RequestKey key)
+            throws IOException, InterruptedException {
+        RecordPosition written =
+                pipeline.writeOne(
+                        call,
+                        key,
+                        topic,
+                        () -> requireKey(RequestedEncoding.of(call, schemas).encode(given), topic),
+                        ProduceRequest.acks(call),
+                        !ProduceRequest.isAsync(call));
+        if (written == null || ProduceRequest.isAsync(call)) {
+            call.empty(call.flag("async") ? 204 : 202);
+            return;
+        }
+        boolean hasOffset = written.offset() >= 0;
+        if ("minimal".equals(call.preference("return"))) {
+            call.response().setHeader("Kafka-Partition", Integer.toString(written.partition()));
+            if (hasOffset) {
+                call.response().setHeader("Kafka-Offset", Long.toString(written.offset()));
+            }
+            call.empty(hasOffset ? 204 : 202);
+            return;
+        }
+        if (hasOffset) {
+            String path = "/topics/" + topic.name() + "/partitions/" + written.partition();
+            call.response()
+                    .setHeader(
+                            "Location",
+                            ClientAddress.prefix(call.request())
+                                    + path
+                                    + "/records?offset="
+                                    + written.offset());
+        }
+        written.respond(call, topic.name(), hasOffset ? 201 : 202);
+    }
+
+    /** Checked while parsing, so that nothing of the body is written. */
+    private NewRecord requireKey(NewRecord record, TopicImage topic) {
+        if (record.key() == null && topics.isCompacted(topic.name())) {
+            throw new ProblemException(
+                    Problem.unprocessable(
+                            "topic "
+                                    + topic.name()
+                                    + " is compacted and the record has no key: add a Kafka-Key header"));
+        }
+        return record;
+    }
+
+    private void lines(HttpCall call, TopicImage topic, @Nullable RequestKey key)
+            throws IOException, InterruptedException {
+        NdjsonLines lines = NdjsonLines.of(call);
+        if (key == null
+                && call.request().getContentLengthLong() < 0
+                && RequestedEncoding.of(call, schemas).areAbsent()) {
+            var parser = new LineStream(lines, bodies.bytesMax(), clock);
+            pipeline.stream(call, topic, ProduceRequest.acks(call), new LineReports(), parser);
+        } else {
+            Outcomes outcomes =
+                    text(
+                            call,
+                            topic,
+                            key,
+                            (text, nowMs) -> new HeldLines(text, NdjsonLines.of(call), nowMs));
+            BatchResponse.send(call, outcomes, Set.of());
+        }
+    }
+
+    private Outcomes text(
+            HttpCall call,
+            TopicImage topic,
+            @Nullable RequestKey key,
+            BiFunction<HeldBytes, Long, RecordSource> parser)
+            throws IOException, InterruptedException {
+        long nowMs = clock.nowMs();
+        try (HeldBytes text = bodies.holdText(call.request())) {
+            if (key != null) {
+                key.take(text);
+            }
+            return batch(call, topic, key, () -> parser.apply(text, nowMs));
+        }
+    }
+
+    private Outcomes events(HttpCall call, TopicImage topic, @Nullable RequestKey key)
+            throws IOException, InterruptedException {
+        long nowMs = clock.nowMs();
+        try (Body body = bodies.readElements(call.request())) {
+            takeBody(key, body);
+            return batch(
+                    call,
+                    topic,
+                    key,
+                    () -> EventRequest.batch(call, body.bytes(), nowMs, isDataAlone(topic)));
+        }
+    }
+
+    private Outcomes batch(
+            HttpCall call, TopicImage topic, @Nullable RequestKey key, Supplier<RecordSource> given)
+            throws InterruptedException {
+        Supplier<RecordSource> records =
+                () -> {
+                    RecordSource encoded = RequestedEncoding.of(call, schemas).encode(given.get());
+                    return topics.isCompacted(topic.name())
+                            ? encoded.map(1, record -> requireKey(record, topic))
+                            : encoded;
+                };
+        return pipeline.write(
+                call,
+                key,
+                () -> topic,
+                records,
+                ProduceRequest.acks(call),
+                !ProduceRequest.isAsync(call));
+    }
+}

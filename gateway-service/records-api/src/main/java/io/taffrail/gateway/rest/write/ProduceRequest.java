@@ -1,0 +1,198 @@
+package io.taffrail.gateway.rest.write;
+
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.DataFormat;
+import io.taffrail.gateway.json.LenientBase64;
+import io.taffrail.gateway.json.Timestamps;
+import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.schema.DataOrigin;
+import io.taffrail.protocol.records.RecordHeader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of a produce request: key, partition, time and headers, as HTTP headers or in the
+ * query.
+ */
+public record ProduceRequest(
+        byte @Nullable [] key,
+        int partition,
+        @Nullable Long timestampMs,
+        List<RecordHeader> headers) {
+
+    private static final String HEADER_PREFIX = "kafka-header-";
+
+    public static ProduceRequest of(HttpCall call) {
+        return new ProduceRequest(key(call), partition(call), timestamp(call), headers(call));
+    }
+
+    /** The name of an option that is set, or null. */
+    @Nullable String anyOption() {
+        if (key != null) {
+            return "key";
+        }
+        if (partition != NewRecord.ANY_PARTITION) {
+            return "partition";
+        }
+        if (timestampMs != null) {
+            return "timestamp";
+        }
+        return headers.isEmpty() ? null : "headers";
+    }
+
+    /** The record with that value and these options. */
+    public NewRecord record(byte @Nullable [] value, long nowMs) {
+        return new NewRecord(
+                key, value, headers, partition, timestampMs == null ? nowMs : timestampMs);
+    }
+
+    /** The same for a value that the request declares to be JSON. */
+    NewRecord jsonRecord(byte[] value, long nowMs) {
+        return new NewRecord(
+                key,
+                value,
+                headers,
+                partition,
+                timestampMs == null ? nowMs : timestampMs,
+                DataOrigin.UNSTATED,
+                DataOrigin.JSON);
+    }
+
+    /** Notes whether the request declares its body, the record's value, to be JSON. */
+    public static NewRecord typed(HttpCall call, NewRecord record) {
+        return call.mediaType().equals("application/json") ? record.withJsonValue() : record;
+    }
+
+    static Acks acks(HttpCall call) {
+        String text = call.query("acks");
+        if (text == null) {
+            return Acks.ALL;
+        }
+        Acks acks = Acks.parse(text);
+        if (acks == null) {
+            throw new ProblemException(
+                    Problem.badRequest("unknown acks=" + text + ": use all, 1 or 0"));
+        }
+        return acks;
+    }
+
+    /** A response that can be repeated comes after the write. */
+    static boolean isAsync(HttpCall call) {
+        boolean isWanted = call.flag("async") || call.preference("respond-async") != null;
+        return isWanted && !RequestKey.isIn(call);
+    }
+
+    private static byte @Nullable [] key(HttpCall call) {
+        String base64 = call.header("Kafka-Key-Base64");
+        if (base64 != null) {
+            return base64Key("Kafka-Key-Base64", base64);
+        }
+        String header = call.header("Kafka-Key");
+        String text = header == null ? call.query("key") : header;
+        if (text == null) {
+            return null;
+        }
+        DataFormat format = call.dataFormat("key_format");
+        if (format == DataFormat.BASE64) {
+            // A query turns an unencoded + into a space.
+            return base64Key("the key", text.replace(' ', '+'));
+        }
+        if (format.isNumber()) {
+            return numericKey(text, format);
+        }
+        return header == null ? text.getBytes(StandardCharsets.UTF_8) : utf8OfHeader(header);
+    }
+
+    static byte[] base64Key(String source, String text) {
+        byte[] key = LenientBase64.decode(text);
+        if (key == null) {
+            throw new ProblemException(Problem.badRequest(source + " is not base64: " + text));
+        }
+        return key;
+    }
+
+    public static byte[] numericKey(String text, DataFormat format) {
+        byte[] key = format.serialize(text);
+        if (key == null) {
+            throw new ProblemException(Problem.badRequest("the key " + format.notANumber(text)));
+        }
+        return key;
+    }
+
+    private static int partition(HttpCall call) {
+        String text = call.header("Kafka-Partition");
+        if (text == null) {
+            text = call.query("partition");
+        }
+        if (text == null) {
+            return NewRecord.ANY_PARTITION;
+        }
+        try {
+            int partition = Integer.parseInt(text.strip());
+            if (partition >= 0) {
+                return partition;
+            }
+        } catch (NumberFormatException e) {
+            // Said below.
+        }
+        throw new ProblemException(
+                Problem.badRequest("partition " + text + " is not a non-negative integer"));
+    }
+
+    private static @Nullable Long timestamp(HttpCall call) {
+        String text = call.header("Kafka-Timestamp");
+        if (text == null) {
+            text = call.query("timestamp");
+        }
+        if (text == null) {
+            return null;
+        }
+        Long timestampMs = Timestamps.parse(text.strip());
+        if (timestampMs == null || timestampMs < 0) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "timestamp "
+                                    + text
+                                    + " is not a valid time: use ms since the epoch, or a time such as 2026-11-20T10:00:00Z"));
+        }
+        return timestampMs;
+    }
+
+    private static List<RecordHeader> headers(HttpCall call) {
+        List<RecordHeader> headers = List.of();
+        var names = call.request().getHeaderNames();
+        while (names.hasMoreElements()) {
+            String name = names.nextElement();
+            boolean isRecordHeader =
+                    name.length() > HEADER_PREFIX.length()
+                            && name.toLowerCase(Locale.ROOT).startsWith(HEADER_PREFIX);
+            if (isRecordHeader) {
+                headers = headers.isEmpty() ? new ArrayList<>() : headers;
+                var values = call.request().getHeaders(name);
+                while (values.hasMoreElements()) {
+                    headers.add(
+                            new RecordHeader(
+                                    name.substring(HEADER_PREFIX.length()),
+                                    utf8OfHeader(values.nextElement())));
+                }
+            }
+        }
+        String contentType = call.request().getContentType();
+        if (call.flag("keep_content_type") && contentType != null) {
+            headers = headers.isEmpty() ? new ArrayList<>() : headers;
+            headers.add(new RecordHeader("content-type", utf8OfHeader(contentType)));
+        }
+        return headers;
+    }
+
+    /** The container reads header bytes as Latin-1; what was sent is mostly UTF-8. */
+    private static byte[] utf8OfHeader(String text) {
+        return text.getBytes(StandardCharsets.ISO_8859_1);
+    }
+}

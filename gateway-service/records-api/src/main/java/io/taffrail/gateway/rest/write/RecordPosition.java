@@ -1,0 +1,56 @@
+package io.taffrail.gateway.rest.write;
+
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.IsoTime;
+import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.produce.AwaitedDeliveries;
+import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.transaction.Places;
+import io.taffrail.kernel.fault.Rejected;
+import java.io.IOException;
+
+/**
+ * Where a record was written.
+ *
+ * @param offset -1 with acks=0
+ */
+public record RecordPosition(int partition, long offset, long timestampMs) {
+
+    public static RecordPosition first(Places places) {
+        return new RecordPosition(places.partition(0), places.offset(0), places.timestampMs(0));
+    }
+
+    /**
+     * @throws ProblemException if the only record of the delivery is rejected
+     */
+    public static RecordPosition await(AwaitedDeliveries delivery, NewRecord record)
+            throws InterruptedException {
+        delivery.await();
+        Rejected rejected = delivery.refusal(0);
+        if (rejected != null) {
+            throw new ProblemException(Problem.of(rejected));
+        }
+        return new RecordPosition(
+                delivery.partition(0), delivery.offset(0), delivery.timestampMs(0, record));
+    }
+
+    /** {@code "partition":..,"offset":..,"timestamp":".."}; without an offset that is unknown. */
+    static void append(JsonBytes out, int partition, long offset, long timestampMs, IsoTime time) {
+        out.ascii("\"partition\":").number(partition);
+        if (offset >= 0) {
+            out.ascii(",\"offset\":").number(offset);
+        }
+        out.ascii(",\"timestamp\":");
+        time.write(out, timestampMs);
+    }
+
+    public void respond(HttpCall call, String topic, int status) throws IOException {
+        var out = new JsonBytes(160);
+        out.ascii("{\"topic\":").string(topic).raw((byte) ',');
+        append(out, partition, offset, timestampMs, new IsoTime());
+        out.ascii("}\n");
+        call.send(status, "application/json", out.array(), out.size());
+    }
+}

@@ -1,0 +1,71 @@
+package io.taffrail.gateway.rest.write;
+
+import io.taffrail.gateway.produce.NewRecord;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * The records of one body in their order, a portion at a time, so that a body of a million short
+ * records need not be a million objects at once.
+ */
+public interface RecordSource {
+
+    /** How many records a portion has at most. */
+    int PORTION_RECORDS = 4096;
+
+    boolean hasNext();
+
+    /** What the next portion takes of the heap until it is written. */
+    long nextHeapBytes();
+
+    /**
+     * @throws ProblemException when a record cannot be read
+     */
+    List<NewRecord> next();
+
+    /** Records that are already on the heap, and accounted for. */
+    static RecordSource of(List<NewRecord> records) {
+        return new RecordSource() {
+            private boolean hasNext = !records.isEmpty();
+
+            @Override
+            public boolean hasNext() {
+                return hasNext;
+            }
+
+            @Override
+            public long nextHeapBytes() {
+                return 0;
+            }
+
+            @Override
+            public List<NewRecord> next() {
+                hasNext = false;
+                return records;
+            }
+        };
+    }
+
+    /**
+     * @param heapFactor how much more memory a portion takes with its conversion
+     */
+    default RecordSource map(int heapFactor, UnaryOperator<NewRecord> conversion) {
+        RecordSource records = this;
+        return new RecordSource() {
+            @Override
+            public boolean hasNext() {
+                return records.hasNext();
+            }
+
+            @Override
+            public long nextHeapBytes() {
+                return heapFactor * records.nextHeapBytes();
+            }
+
+            @Override
+            public List<NewRecord> next() {
+                return records.next().stream().map(conversion).toList();
+            }
+        };
+    }
+}

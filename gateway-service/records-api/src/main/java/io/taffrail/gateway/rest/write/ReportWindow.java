@@ -1,0 +1,253 @@
+package io.taffrail.gateway.rest.write;
+
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.produce.Deliveries;
+import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.kernel.fault.Rejected;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delivery reports between the producer, which learns outcomes in any order, and the response,
+ * which has them in the order of the lines. The number of places limits the records in flight. The
+ * lock guards all fields; the writing happens outside of it.
+ */
+public final class ReportWindow implements Deliveries {
+
+    /** How many records may be in flight; their places are numbered from 0. */
+    public static final int PLACES = 4096;
+
+    /** Takes the place of a record that could not be read. */
+    public static final NewRecord UNREADABLE =
+            new NewRecord(null, null, List.of(), NewRecord.ANY_PARTITION, 0);
+
+    private static final int MASK = PLACES - 1;
+
+    private final OutputStream out;
+    private final ReportFormat format;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
+
+    private final boolean[] isTold = new boolean[PLACES];
+    private final int[] partitions = new int[PLACES];
+    private final long[] offsets = new long[PLACES];
+    private final long[] timestampsMs = new long[PLACES];
+    private final @Nullable Problem[] refusals = new @Nullable Problem[PLACES];
+    private int nextExpected;
+    private int nextReported;
+    private boolean isEnded;
+    private boolean isBroken;
+    private @Nullable Problem lastProblem;
+    private long okCount;
+    private long failedCount;
+
+    public ReportWindow(OutputStream out, ReportFormat format) {
+        this.out = out;
+        this.format = format;
+    }
+
+    /**
+     * Waits for a free place, and returns how many of the wanted places are free; 0 after a
+     * failure.
+     */
+    public int awaitRoom(int wanted) throws InterruptedException {
+        lock.lock();
+        try {
+            while (nextExpected - nextReported == PLACES && !isBroken) {
+                changed.await();
+            }
+            return isBroken ? 0 : Math.min(wanted, PLACES - (nextExpected - nextReported));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Waits until no record is in flight. A sender that does so before each portion uses little of
+     * the shared memory.
+     */
+    public void awaitAll() throws InterruptedException {
+        lock.lock();
+        try {
+            while (nextExpected != nextReported && !isBroken) {
+                changed.await();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * @return the tag of the first of the records
+     */
+    public int expect(List<NewRecord> records) {
+        lock.lock();
+        try {
+            int firstTag = nextExpected;
+            for (NewRecord record : records) {
+                int place = nextExpected++ & MASK;
+                isTold[place] = false;
+                refusals[place] = null;
+                timestampsMs[place] = record.timestampMs();
+                format.expected(place, record);
+            }
+            return firstTag;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void delivered(
+            int firstTag, int count, int partition, long baseOffset, long logAppendTimeMs) {
+        lock.lock();
+        try {
+            for (int i = 0; i < count; i++) {
+                int place = (firstTag + i) & MASK;
+                partitions[place] = partition;
+                offsets[place] = baseOffset < 0 ? -1 : baseOffset + i;
+                if (logAppendTimeMs >= 0) {
+                    timestampsMs[place] = logAppendTimeMs;
+                }
+                isTold[place] = true;
+            }
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void refused(int firstTag, int count, Rejected rejected) {
+        refused(firstTag, count, Problem.of(rejected));
+    }
+
+    /** The same for one record that was never passed to the producer. */
+    public void refused(int tag, Problem problem) {
+        refused(tag, 1, problem);
+    }
+
+    private void refused(int firstTag, int count, Problem problem) {
+        lock.lock();
+        try {
+            for (int i = 0; i < count; i++) {
+                refusals[(firstTag + i) & MASK] = problem;
+                isTold[(firstTag + i) & MASK] = true;
+            }
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** No more records will be expected. */
+    public void end() {
+        lock.lock();
+        try {
+            isEnded = true;
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The stream ends because of an error of its sender, which is reported after the records. */
+    public void endWith(Problem problem) {
+        lock.lock();
+        try {
+            lastProblem = problem;
+        } finally {
+            lock.unlock();
+        }
+        end();
+    }
+
+    public boolean isBroken() {
+        lock.lock();
+        try {
+            return isBroken;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Writes the reports, until the last one is out or the receiver is gone. */
+    public void run() {
+        var lines = new JsonBytes(8 * 1024);
+        try {
+            while (gather(lines)) {
+                write(lines);
+            }
+            summarize(lines);
+            write(lines);
+        } catch (IOException e) {
+            // The client has gone; the records that it sent are written all the same.
+            breakOff();
+        } catch (InterruptedException e) {
+            breakOff();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void write(JsonBytes lines) throws IOException {
+        out.write(lines.array(), 0, lines.size());
+        out.flush();
+        lines.clear();
+    }
+
+    /** Takes the reports that are due; false when all are out. */
+    private boolean gather(JsonBytes lines) throws InterruptedException {
+        lock.lock();
+        try {
+            while (!isTold[nextReported & MASK] || nextReported == nextExpected) {
+                if (isEnded && nextReported == nextExpected) {
+                    return false;
+                }
+                changed.await();
+            }
+            while (nextReported != nextExpected && isTold[nextReported & MASK]) {
+                report(lines, nextReported & MASK);
+                nextReported++;
+            }
+            changed.signalAll();
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void report(JsonBytes lines, int place) {
+        Problem refusal = refusals[place];
+        if (refusal != null) {
+            failedCount++;
+            format.refused(lines, refusal);
+        } else {
+            okCount++;
+            format.delivered(lines, place, partitions[place], offsets[place], timestampsMs[place]);
+        }
+    }
+
+    private void summarize(JsonBytes lines) {
+        lock.lock();
+        try {
+            format.ended(lines, okCount, failedCount, lastProblem);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void breakOff() {
+        lock.lock();
+        try {
+            isBroken = true;
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package io.taffrail.gateway.rest.write;
+
+import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.access.TokenScope;
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.idempotency.IdempotencyKey;
+import io.taffrail.gateway.memory.HeldBytes;
+import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.protocol.records.KeyHash;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@code Idempotency-Key} of a request, and a fingerprint of what the request says: its method,
+ * address, body, and the headers that make a record. The key may have quotes around it, as a string
+ * of structured headers has (RFC 9651), whose parameters are ignored.
+ */
+public final class RequestKey {
+
+    static final String HEADER = "Idempotency-Key";
+
+    private static final int CHARS_MAX = 255;
+    private static final int PART_BYTES = 16 * 1024;
+    private static final String CLIENT_ID = "kafka-client-id";
+    private static final String STRING = "\"((?:[^\"\\\\]++|\\\\[\"\\\\])*+)\"";
+    private static final Pattern QUOTED =
+            Pattern.compile(
+                    STRING + "(?:; *[a-z*][a-z0-9_.*-]*+(?:=(?:" + STRING + "|[^;,\"\\s]++))?+)*+");
+    private static final Pattern ESCAPED = Pattern.compile("\\\\([\"\\\\])");
+
+    private final String text;
+    private final MessageDigest fingerprint = IdempotencyKey.digest();
+
+    private RequestKey(String text) {
+        this.text = text;
+    }
+
+    /** Null for a request without one. */
+    public static @Nullable RequestKey of(HttpCall call) {
+        if (!isIn(call)) {
+            return null;
+        }
+        List<String> values = Collections.list(call.request().getHeaders(HEADER));
+        if (values.size() > 1) {
+            throw bad("was sent " + values.size() + " times: send it once");
+        }
+        var key = new RequestKey(text(values.getFirst().strip()));
+        key.takeRequest(call);
+        return key;
+    }
+
+    public static boolean isIn(HttpCall call) {
+        return call.header(HEADER) != null;
+    }
+
+    private static String text(String value) {
+        String text = value;
+        if (value.startsWith("\"")) {
+            var quoted = QUOTED.matcher(value);
+            if (!quoted.matches()) {
+                throw bad("is not a valid quoted string: close the quote, or omit the quotes");
+            }
+            text = ESCAPED.matcher(quoted.group(1)).replaceAll("$1");
+        }
+        if (text.isEmpty() || text.length() > CHARS_MAX) {
+            throw bad(
+                    "has "
+                            + text.length()
+                            + " characters: use 1 to "
+                            + CHARS_MAX
+                            + ", such as a UUID for each request");
+        }
+        return text;
+    }
+
+    private static ProblemException bad(String what) {
+        return new ProblemException(Problem.badRequest(HEADER + " " + what));
+    }
+
+    private void takeRequest(HttpCall call) {
+        String query = call.request().getQueryString();
+        take(fingerprint, call.method());
+        take(fingerprint, call.path());
+        take(fingerprint, query == null ? "" : query);
+        take(fingerprint, call.mediaType());
+        var headers = new TreeMap<String, List<String>>();
+        for (String name : Collections.list(call.request().getHeaderNames())) {
+            String lower = name.toLowerCase(Locale.ROOT);
+            boolean isOfRecord =
+                    lower.startsWith("ce-")
+                            || lower.startsWith("kafka-") && !lower.equals(CLIENT_ID);
+            if (isOfRecord) {
+                headers.put(lower, Collections.list(call.request().getHeaders(name)));
+            }
+        }
+        headers.forEach((name, values) -> {
+            take(fingerprint, name);
+            values.forEach(value -> take(fingerprint, value));
+        });
+    }
+
+    /** With its length, so that two texts cannot pass for others with another border. */
+    private static void take(MessageDigest digest, String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, bytes.length));
+        digest.update(bytes);
+    }
+
+    /** Takes the whole body. */
+    public void take(byte[] body) {
+        fingerprint.update(body);
+    }
+
+    void take(HeldBytes body) {
+        byte[] part = new byte[(int) Math.min(body.size(), PART_BYTES)];
+        for (long at = 0; at < body.size(); at += part.length) {
+            int length = (int) Math.min(part.length, body.size() - at);
+            body.copy(at, part, 0, length);
+            fingerprint.update(part, 0, length);
+        }
+    }
+
+    /**
+     * The hashes of a request.
+     *
+     * @param scoped stored from {@link RulesLevels#SCOPED_IDEMPOTENCY_KEYS} on
+     * @param legacy stored below that level; often the same
+     */
+    record Hashes(IdempotencyKey scoped, IdempotencyKey legacy) {}
+
+    /** Call once, after the body. The same text is another key for another or recreated topic. */
+    Hashes finish(CallerAccess caller, TopicImage topic) {
+        String scope = topic.id().toString();
+        KeyHash request = IdempotencyKey.hash(fingerprint);
+        return new Hashes(
+                new IdempotencyKey(key(caller, scope, caller.scope()), request),
+                new IdempotencyKey(key(caller, scope, null), request));
+    }
+
+    /**
+     * The same for a transaction. With several topics the ids are part of the fingerprint: as a new
+     * key, a retry would write twice to the topics that were not recreated.
+     *
+     * @param topicIds of the topics that it writes to
+     */
+    Hashes finish(CallerAccess caller, List<String> topicIds) {
+        KeyHash request = IdempotencyKey.hash(fingerprint);
+        MessageDigest withTopics = IdempotencyKey.digest();
+        withTopics.update(
+                ByteBuffer.allocate(2 * Long.BYTES)
+                        .putLong(request.high())
+                        .putLong(request.low())
+                        .array());
+        topicIds.forEach(id -> take(withTopics, id));
+        String scope = topicIds.size() == 1 ? "transaction " + topicIds.getFirst() : "transaction";
+        return new Hashes(
+                new IdempotencyKey(
+                        key(caller, scope, caller.scope()), IdempotencyKey.hash(withTopics)),
+                new IdempotencyKey(key(caller, "", null), request));
+    }
+
+    private KeyHash key(CallerAccess caller, String scope, @Nullable TokenScope token) {
+        MessageDigest key = IdempotencyKey.digest();
+        take(key, caller.caller().principal().toString());
+        take(key, scope);
+        take(key, text);
+        if (token != null) {
+            // Not the token's id: a retry may come with a renewed token.
+            take(
+                    key,
+                    token.key() == null
+                            ? ""
+                            : (token.isPrefix() ? "prefix " : "key ") + token.key());
+        }
+        return IdempotencyKey.hash(key);
+    }
+}

@@ -1,0 +1,110 @@
+package io.taffrail.gateway.rest.write;
+
+import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.json.JsonStream;
+import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.produce.BatchingProducer;
+import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.produce.TopicDirectory;
+import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.QuotaKey;
+import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.metadata.TopicImage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
+
+/**
+ * Writes the records of a request body of unknown length. When too many are in flight, or the
+ * sender is over its quota, the parser's thread waits here, which slows the sender down.
+ */
+public final class StreamWriter {
+
+    /** How often a throttled stream checks that its client is still there. */
+    private static final long QUOTA_CHECK_MS = 1_000;
+
+    private final TopicDirectory topics;
+    private final BatchingProducer producer;
+    private final CallerAccess sender;
+    private final TopicImage topic;
+    private final Acks acks;
+    private final ReportWindow reports;
+    private final IntConsumer recordsIn;
+
+    /** Reads the records of one format. */
+    @FunctionalInterface
+    public interface Parser {
+
+        /**
+         * @param growth reserves the memory of a long record
+         * @throws ProblemException to end the stream, after the reports of the earlier records
+         */
+        void read(InputStream body, JsonStream.Growth growth, StreamWriter out)
+                throws IOException, InterruptedException;
+    }
+
+    StreamWriter(
+            TopicDirectory topics,
+            BatchingProducer producer,
+            CallerAccess sender,
+            TopicImage topic,
+            Acks acks,
+            ReportWindow reports,
+            IntConsumer recordsIn) {
+        this.topics = topics;
+        this.producer = producer;
+        this.sender = sender;
+        this.topic = topic;
+        this.acks = acks;
+        this.reports = reports;
+        this.recordsIn = recordsIn;
+    }
+
+    /** False once the client no longer receives the reports. */
+    public boolean isOpen() {
+        return !reports.isBroken();
+    }
+
+    /**
+     * @throws ProblemException if the sender has lost the permission to write
+     */
+    public void send(List<NewRecord> records) throws InterruptedException {
+        Rejected denied = sender.objection(Operation.WRITE, ResourceKind.TOPIC, topic.name());
+        if (denied != null) {
+            throw new ProblemException(Problem.of(denied));
+        }
+        int bytesMax = topics.recordBytesMax(topic.name());
+        int from = 0;
+        while (from < records.size() && isOpen()) {
+            if (producer.isCrowded()) {
+                reports.awaitAll();
+            }
+            int room = reports.awaitRoom(records.size() - from);
+            List<NewRecord> part = records.subList(from, from + room);
+            producer.send(sender, topic, part, acks, bytesMax, reports, reports.expect(part));
+            from += room;
+            awaitQuota();
+        }
+        recordsIn.accept(from);
+    }
+
+    /** Reports a record that cannot be parsed, in its turn. The stream continues. */
+    public void reject(Problem problem) throws InterruptedException {
+        if (reports.awaitRoom(1) > 0) {
+            reports.refused(reports.expect(List.of(ReportWindow.UNREADABLE)), problem);
+        }
+    }
+
+    private void awaitQuota() {
+        long waitMs;
+        while ((waitMs = sender.waitMs(QuotaKey.PRODUCER_BYTE_RATE)) > 0 && isOpen()) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Math.min(waitMs, QUOTA_CHECK_MS)));
+        }
+    }
+}

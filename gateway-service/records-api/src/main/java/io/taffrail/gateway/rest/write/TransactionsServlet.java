@@ -1,0 +1,95 @@
+package io.taffrail.gateway.rest.write;
+
+import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.body.Body;
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.http.route.RouteServlet;
+import io.taffrail.gateway.json.JsonBytes;
+import io.taffrail.gateway.json.JsonFault;
+import io.taffrail.gateway.json.JsonObject;
+import io.taffrail.gateway.transaction.AtomicWrite;
+import io.taffrail.gateway.transaction.Places;
+import io.taffrail.gateway.transaction.TransactionReader;
+import io.taffrail.gateway.transaction.TransactionResults;
+import io.taffrail.kernel.access.QuotaKey;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.runtime.Clock;
+import java.io.IOException;
+
+/**
+ * {@code POST /transactions}: records of several topics and offsets of groups, written as a whole
+ * or not at all. Responds when they are committed.
+ */
+public final class TransactionsServlet extends RouteServlet {
+    private static final long serialVersionUID = 1L;
+
+    private final transient WritePipeline pipeline;
+    private final transient Clock clock;
+
+    public TransactionsServlet(WritePipeline pipeline, Clock clock) {
+        this.pipeline = pipeline;
+        this.clock = clock;
+        on("transactions.write", (call, _) -> post(call));
+    }
+
+    private void post(HttpCall call) throws IOException, InterruptedException {
+
+        CallerAccess caller = call.caller();
+        Rejected objection = caller.end();
+        if (objection == null) {
+            objection = caller.overQuota(QuotaKey.PRODUCER_BYTE_RATE);
+        }
+        if (objection != null) {
+            throw new ProblemException(Problem.of(objection));
+        }
+        RequestKey key = RequestKey.of(call);
+        try (Body body = pipeline.bodies().readText(call.request())) {
+            AtomicWrite asked = read(body.bytes());
+            if (key != null) {
+                key.take(body.bytes());
+            }
+            Places places = pipeline.transact(call, key, asked);
+            var out = new JsonBytes(64 + 96 * places.count());
+            out.raw((byte) '{');
+            TransactionResults.append(out, asked.records(), places);
+            out.ascii("}\n");
+            call.send(200, "application/json", out.array(), out.size());
+        }
+    }
+
+    private AtomicWrite read(byte[] body) {
+        if (!JsonObject.isObject(body, 0, body.length)) {
+            JsonFault fault = JsonFault.of(body, 0, body.length);
+            throw new ProblemException(
+                    Problem.badRequest(
+                            fault == null
+                                    ? "the body is not an object: use {\"records\":[{\"topic\":\"name\",\"value\":..}]}"
+                                    : "the body is not valid JSON at " + fault));
+        }
+        JsonObject records = null;
+        JsonObject offsets = null;
+        var members = new JsonObject(body, 0, body.length);
+        while (members.next()) {
+            if (members.isNull()) {
+                continue;
+            }
+            switch (members.name()) {
+                case "records" -> records = members.member();
+                case "offsets" -> offsets = members.member();
+                default ->
+                        throw new ProblemException(
+                                Problem.unprocessable(
+                                        "unknown field \""
+                                                + members.name()
+                                                + "\" in a transaction: use records and offsets"));
+            }
+        }
+        try {
+            return TransactionReader.read(body, records, offsets, clock.nowMs());
+        } catch (IllegalArgumentException e) {
+            throw new ProblemException(Problem.badRequest(String.valueOf(e.getMessage())));
+        }
+    }
+}

@@ -1,0 +1,381 @@
+package io.taffrail.gateway.rest.write;
+
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+
+import io.taffrail.gateway.access.CallerAccess;
+import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.body.RequestBody;
+import io.taffrail.gateway.body.TextBody;
+import io.taffrail.gateway.http.HttpCall;
+import io.taffrail.gateway.http.Problem;
+import io.taffrail.gateway.http.ProblemException;
+import io.taffrail.gateway.link.Acks;
+import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.memory.RequestMemory;
+import io.taffrail.gateway.memory.ReservedMemory;
+import io.taffrail.gateway.produce.AwaitedDeliveries;
+import io.taffrail.gateway.produce.BatchingProducer;
+import io.taffrail.gateway.produce.NewRecord;
+import io.taffrail.gateway.produce.RecordForm;
+import io.taffrail.gateway.produce.TopicDirectory;
+import io.taffrail.gateway.transaction.Admission;
+import io.taffrail.gateway.transaction.AtomicWrite;
+import io.taffrail.gateway.transaction.Places;
+import io.taffrail.gateway.transaction.TransactionPool;
+import io.taffrail.kernel.access.QuotaKey;
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.metadata.TopicImage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the records of every HTTP and WebSocket format. A format only parses its request and
+ * renders the results; memory, idempotency keys and counting are handled here.
+ */
+public final class WritePipeline {
+
+    /** A keyed write is encoded for its key's owner, decoded there, and copied into batches. */
+    private static final int HEAP_PER_STORED_BYTE = 4;
+
+    /** An excess of this size is not worth a second reservation. */
+    private static final int SMALL_BYTES = 64 * 1024;
+
+    /** What a record may add to its share of the body, if the heap is small. */
+    private static final int RECORD_EXTRA_BYTES = 256;
+
+    private final TopicDirectory topics;
+    private final BatchingProducer producer;
+    private final Admission admission;
+    private final TransactionPool transactions;
+    private final KeyedSender keyed;
+    private final BodyReader bodies;
+    private final RequestMemory memory;
+    private final long storedBytesMax;
+    private final IntConsumer recordsIn;
+
+    /**
+     * @param recordsIn counts the accepted records
+     */
+    public WritePipeline(
+            TopicDirectory topics,
+            BatchingProducer producer,
+            Admission admission,
+            TransactionPool transactions,
+            KeyedSender keyed,
+            BodyReader bodies,
+            IntConsumer recordsIn) {
+        this.topics = topics;
+        this.producer = producer;
+        this.admission = admission;
+        this.transactions = transactions;
+        this.keyed = keyed;
+        this.bodies = bodies;
+        this.memory = bodies.memory();
+        this.storedBytesMax =
+                Math.max(
+                        bodies.bytesMax() + (long) Admission.RECORDS_MAX * RECORD_EXTRA_BYTES,
+                        memory.sending().bytesMax() / 2);
+        this.recordsIn = recordsIn;
+    }
+
+    public TopicDirectory topics() {
+        return topics;
+    }
+
+    public BodyReader bodies() {
+        return bodies;
+    }
+
+    /** How the topic's records are encoded now. */
+    Answer<RecordForm> form(TopicImage topic) {
+        return producer.form(topic);
+    }
+
+    /** Sends records whose memory the caller has reserved, and does not wait for the results. */
+    public AwaitedDeliveries send(
+            CallerAccess sender, TopicImage topic, List<NewRecord> records, Acks acks) {
+        var deliveries = new AwaitedDeliveries(records.size());
+        int bytesMax = topics.recordBytesMax(topic.name());
+        if (records.size() == 1) {
+            producer.sendOne(sender, topic, records.getFirst(), acks, bytesMax, deliveries);
+        } else {
+            producer.send(sender, topic, records, acks, bytesMax, deliveries, 0);
+        }
+        return deliveries;
+    }
+
+    /**
+     * Writes the only record of a request.
+     *
+     * @param key that has taken the body, or null
+     * @param isAwaited false to report only an immediate rejection
+     * @return null if the result was not awaited
+     * @throws ProblemException if the record is invalid or rejected
+     */
+    @Nullable RecordPosition writeOne(
+            HttpCall call,
+            @Nullable RequestKey key,
+            TopicImage topic,
+            Supplier<NewRecord> parser,
+            Acks acks,
+            boolean isAwaited)
+            throws InterruptedException {
+        if (key != null) {
+            return RecordPosition.first(writeOnce(call, key, topic, () -> List.of(parser.get())));
+        }
+        NewRecord record = parser.get();
+        AwaitedDeliveries delivery = send(call.caller(), topic, List.of(record), acks);
+        RecordPosition position =
+                isAwaited || delivery.refusedCount() > 0
+                        ? RecordPosition.await(delivery, record)
+                        : null;
+        recordsIn.accept(1);
+        return position;
+    }
+
+    /**
+     * Writes the records of a body; with a key, all or none. A body with an invalid record is
+     * rejected before any record is written. A long body is therefore parsed twice, which costs
+     * less than holding all of its records.
+     *
+     * @param key that has taken the body, or null
+     * @param topic called only when it is needed
+     * @param body gives its records from the first one on, at each call
+     * @param isAwaited false to return without outcomes, unless a record is already rejected or the
+     *     body is long
+     * @throws ProblemException if nothing was written
+     */
+    public Outcomes write(
+            HttpCall call,
+            @Nullable RequestKey key,
+            Supplier<TopicImage> topic,
+            Supplier<RecordSource> body,
+            Acks acks,
+            boolean isAwaited)
+            throws InterruptedException {
+        var outcomes = new Outcomes(memory);
+        boolean isDone = false;
+        try {
+            if (key != null) {
+                outcomes.add(readAndWriteOnce(call, key, topic.get(), body));
+            } else {
+                RecordSource records = body.get();
+                if (!sendIfShort(call.caller(), records, topic, acks, isAwaited, outcomes)) {
+                    readToTheEnd(records);
+                    sendLong(call.caller(), body.get(), topic.get(), acks, outcomes);
+                }
+            }
+            isDone = true;
+            return outcomes;
+        } finally {
+            if (!isDone) {
+                outcomes.close();
+            }
+        }
+    }
+
+    /** Writes records as the parser reads them, and reports each while the body is still open. */
+    public void stream(
+            HttpCall call,
+            TopicImage topic,
+            Acks acks,
+            ReportFormat format,
+            StreamWriter.Parser parser)
+            throws IOException, InterruptedException {
+        RequestBody.requireKnownEncoding(call.request());
+        TextBody.requireKnownCharset(call.request());
+        call.response().setStatus(200);
+        call.response().setContentType(format.mediaType());
+        HttpCall.streams(call.response());
+        call.response().flushBuffer();
+        var reports = new ReportWindow(call.response().getOutputStream(), format);
+        Thread reporter = Thread.ofVirtual().name("reports-" + topic.name()).start(reports::run);
+        try (InputStream body = TextBody.open(call.request());
+                var record = new GrowingRecord(memory)) {
+            parser.read(
+                    body,
+                    record,
+                    new StreamWriter(
+                            topics, producer, call.caller(), topic, acks, reports, recordsIn));
+        } catch (ZipException e) {
+            reports.endWith(RequestBody.notAsEncoded(call.request()).problem());
+        } catch (ProblemException e) {
+            reports.endWith(e.problem());
+        } finally {
+            reports.end();
+            reporter.join();
+        }
+    }
+
+    /**
+     * Writes records of several topics and offsets of groups, all or none.
+     *
+     * @param key that has taken the body, or null
+     */
+    Places transact(HttpCall call, @Nullable RequestKey key, AtomicWrite requested) {
+        CallerAccess caller = call.caller();
+        if (key != null) {
+            return keyed.send(call, key, requested, () -> admission.admit(caller, requested));
+        }
+        AtomicWrite write = orProblem(admission.admit(caller, requested));
+        Places places = orProblem(transactions.write(write).join());
+        caller.uses(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
+        recordsIn.accept(places.count());
+        return places;
+    }
+
+    /** A keyed write of records that are already encoded in that form. */
+    public Places writeOnce(
+            HttpCall call,
+            RequestKey key,
+            TopicImage topic,
+            RecordForm form,
+            Supplier<List<NewRecord>> records) {
+        return keyed.send(
+                call, key, topic, () -> admission.admit(call.caller(), topic, form, records.get()));
+    }
+
+    /**
+     * @param found the topic before the upload, during which it may have been recreated
+     * @param records may throw a {@link ProblemException}, which a retry does not get
+     */
+    private Places writeOnce(
+            HttpCall call, RequestKey key, TopicImage found, Supplier<List<NewRecord>> records) {
+        TopicImage topic = orProblem(topics.refresh(found));
+        return keyed.send(
+                call, key, topic, () -> admission.admit(call.caller(), topic, records.get()));
+    }
+
+    private Places readAndWriteOnce(
+            HttpCall call, RequestKey key, TopicImage topic, Supplier<RecordSource> body)
+            throws InterruptedException {
+        List<NewRecord> all = new ArrayList<>();
+        long storedBytes;
+        ReservedMemory heap = null;
+        try {
+            try {
+                RecordSource records = body.get();
+                heap = memory.sending().takeToGoOn(records.nextHeapBytes());
+                while (records.hasNext() && all.size() <= Admission.RECORDS_MAX) {
+                    heap.adjust(heap.bytes() + records.nextHeapBytes());
+                    all.addAll(records.next());
+                }
+                storedBytes = storedBytes(all);
+            } catch (ProblemException invalid) {
+                // An earlier request may have been stored under other schemas or limits.
+                return writeOnce(
+                        call,
+                        key,
+                        topic,
+                        () -> {
+                            throw invalid;
+                        });
+            }
+            if (HEAP_PER_STORED_BYTE * storedBytes <= heap.bytes() + SMALL_BYTES) {
+                return writeOnce(call, key, topic, () -> all);
+            }
+        } finally {
+            if (heap != null) {
+                heap.close();
+            }
+        }
+        try (var _ = memory.sending().takeToGoOn(HEAP_PER_STORED_BYTE * storedBytes)) {
+            return writeOnce(call, key, topic, () -> all);
+        }
+    }
+
+    /** Records share their request's key and headers, but each is stored with a copy. */
+    private long storedBytes(List<NewRecord> records) {
+        long bytes = records.stream().mapToLong(NewRecord::weightBytes).sum();
+        if (bytes > storedBytesMax) {
+            throw new ProblemException(
+                    Problem.tooLarge(
+                            "the records have %d bytes with their keys and headers, but the limit for a request with an Idempotency-Key is %d: send them in several requests"
+                                    .formatted(bytes, storedBytesMax)));
+        }
+        return bytes;
+    }
+
+    /** Reads the first portion, and sends it when it is the only one. */
+    private boolean sendIfShort(
+            CallerAccess sender,
+            RecordSource records,
+            Supplier<TopicImage> topic,
+            Acks acks,
+            boolean isAwaited,
+            Outcomes outcomes)
+            throws InterruptedException {
+        if (!records.hasNext()) {
+            return true;
+        }
+        try (ReservedMemory _ = memory.sending().takeToGoOn(records.nextHeapBytes())) {
+            List<NewRecord> first = records.next();
+            if (records.hasNext()) {
+                return false;
+            }
+            sendPortion(sender, first, topic.get(), acks, isAwaited, outcomes);
+            return true;
+        }
+    }
+
+    private void readToTheEnd(RecordSource records) throws InterruptedException {
+        while (records.hasNext()) {
+            try (ReservedMemory _ = memory.sending().takeToGoOn(records.nextHeapBytes())) {
+                records.next();
+            }
+            // Nothing here blocks, so without a yield this virtual thread would delay all others.
+            Thread.yield();
+        }
+    }
+
+    private void sendLong(
+            CallerAccess sender,
+            RecordSource records,
+            TopicImage topic,
+            Acks acks,
+            Outcomes outcomes)
+            throws InterruptedException {
+        Rejected forAll = null;
+        while (records.hasNext()) {
+            try (ReservedMemory _ = memory.sending().takeToGoOn(records.nextHeapBytes())) {
+                List<NewRecord> portion = records.next();
+                if (forAll == null) {
+                    forAll = sendPortion(sender, portion, topic, acks, true, outcomes);
+                } else {
+                    outcomes.addRefused(portion.size(), forAll);
+                }
+            }
+        }
+    }
+
+    /**
+     * @return why nothing was written, when the reason is temporary: each further portion would
+     *     wait as long as this one
+     */
+    private @Nullable Rejected sendPortion(
+            CallerAccess sender,
+            List<NewRecord> records,
+            TopicImage topic,
+            Acks acks,
+            boolean isAwaited,
+            Outcomes outcomes)
+            throws InterruptedException {
+        AwaitedDeliveries deliveries = send(sender, topic, records, acks);
+        if (!isAwaited && deliveries.refusedCount() == 0) {
+            recordsIn.accept(records.size());
+            return null;
+        }
+        deliveries.await();
+        int refusedCount = deliveries.refusedCount();
+        recordsIn.accept(records.size() - refusedCount);
+        outcomes.add(records, deliveries);
+        Rejected last = refusedCount < records.size() ? null : outcomes.lastRefusal();
+        return last != null && Problem.of(last).retryable() ? last : null;
+    }
+}
