@@ -147,3 +147,4 @@ components:
         dry_run: {type: boolean}
         plan_id: {type: string}
         targets: {type: array, items: {type: object, additionalProperties: true}}
+        effects: {type: array, items: {$ref: '#/components/schemas/PlanEffect'}}

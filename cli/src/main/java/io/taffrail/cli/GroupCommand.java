@@ -1,14 +1,14 @@
 package io.taffrail.cli;
 
-import io.taffrail.plan.Effect;
-import io.taffrail.plan.Partition;
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.plan.Effect;
 import io.taffrail.plan.OffsetToken;
+import io.taffrail.plan.Partition;
 import io.taffrail.plan.Plan;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -211,7 +211,12 @@ final class GroupCommand {
             for (String name : names) {
                 requireInactive(admin, name, AclOperation.DELETE);
                 Map<Partition, Long> offsets = new AdminView(admin, true).committed(name);
-                targets.add(Plan.target("consumer_group_id", name, "offsets", new OffsetToken(offsets, Map.of()).toString()));
+                targets.add(
+                        Plan.target(
+                                "consumer_group_id",
+                                name,
+                                "offsets",
+                                new OffsetToken(offsets, Map.of()).toString()));
                 effects.add(Effect.ofGroupDeletion(name, offsets));
             }
             Consumer<String> report =

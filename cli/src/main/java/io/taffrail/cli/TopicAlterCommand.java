@@ -1,14 +1,13 @@
 package io.taffrail.cli;
 
-import io.taffrail.plan.Effect;
-import java.time.Clock;
-import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +21,7 @@ import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreatePartitionsOptions;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
@@ -82,12 +82,20 @@ final class TopicAlterCommand implements Callable<Integer> {
             var options = new DescribeConfigsOptions().includeSynonyms(true);
             Config settings =
                     Objects.requireNonNull(
-                            admin.describeConfigs(List.of(resource()), options).all().get().get(resource()));
+                            admin.describeConfigs(List.of(resource()), options)
+                                    .all()
+                                    .get()
+                                    .get(resource()));
             List<Change> changes = changes(settings, described.partitions().size());
             // All changes are checked before the first one is made.
             alter(admin, true);
             if (planned.confirm(
-                    Plan.of("alter_topic", "topic_id", described.topicId(), "changes", changes).withEffects(() -> effects(new TopicEffects(admin, described), settings, changes)))) {
+                    Plan.of("alter_topic", "topic_id", described.topicId(), "changes", changes)
+                            .withEffects(() ->
+                                    effects(
+                                            new TopicEffects(admin, described),
+                                            settings,
+                                            changes)))) {
                 alter(admin, false);
             }
             show(changes);
@@ -99,7 +107,8 @@ final class TopicAlterCommand implements Callable<Integer> {
         List<Effect> effects = new ArrayList<>();
         for (Change change : changes) {
             if (settings.get(change.setting()) instanceof ConfigEntry setting) {
-                effects.addAll(topic.ofSetting(setting, change.after(), Clock.systemUTC().millis()));
+                effects.addAll(
+                        topic.ofSetting(setting, change.after(), Clock.systemUTC().millis()));
             }
         }
         return effects;

@@ -1,13 +1,12 @@
 package io.taffrail.cli;
 
-import java.util.function.Supplier;
-import io.taffrail.plan.Effect;
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.command.Output;
 import io.taffrail.cli.command.Permissions;
 import io.taffrail.cli.command.Planned;
+import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import io.taffrail.plan.ProtectedTopics;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -161,7 +161,8 @@ final class TopicCommand {
             Supplier<List<Effect>> effects =
                     () ->
                             found.values().stream()
-                                    .flatMap(topic -> new TopicEffects(admin, topic).ofDeletion().stream())
+                                    .flatMap(topic ->
+                                            new TopicEffects(admin, topic).ofDeletion().stream())
                                     .toList();
             if (planned.confirm(plan.withEffects(effects))) {
                 // By id, so that a topic that was recreated meanwhile is not deleted.

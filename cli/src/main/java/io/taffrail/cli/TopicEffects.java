@@ -1,10 +1,9 @@
 package io.taffrail.cli;
 
-import java.math.BigInteger;
-import org.apache.kafka.common.config.TopicConfig;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.Partition;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,13 +18,15 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 
 /** What a dry run says about the records and readers of a topic. */
 record TopicEffects(Admin admin, TopicDescription topic) {
 
     List<Effect> ofDeletion() {
-        List<Effect> effects = new ArrayList<>(List.of(Effect.ofTopicDeletion(topic.name(), records(null))));
+        List<Effect> effects =
+                new ArrayList<>(List.of(Effect.ofTopicDeletion(topic.name(), records(null))));
         effects.addAll(readers());
         return effects;
     }
@@ -41,7 +42,9 @@ record TopicEffects(Admin admin, TopicDescription topic) {
         List<Effect> effects = new ArrayList<>(Effect.ofSetting(name, "", before, after));
         if (Effect.mayDeleteRecords(name, before, after)) {
             if (name.equals(TopicConfig.RETENTION_MS_CONFIG)) {
-                effects.add(Effect.ofExpiry(topic.name(), records(Math.max(0, nowMs - Long.parseLong(after)))));
+                effects.add(
+                        Effect.ofExpiry(
+                                topic.name(), records(Math.max(0, nowMs - Long.parseLong(after)))));
             }
             effects.addAll(readers());
         }
@@ -50,7 +53,9 @@ record TopicEffects(Admin admin, TopicDescription topic) {
 
     private static String inherited(ConfigEntry setting) {
         return setting.synonyms().stream()
-                .filter(each -> each.source() != ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG && each.value() != null)
+                .filter(each ->
+                        each.source() != ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG
+                                && each.value() != null)
                 .findFirst()
                 .map(TopicEffects::inTopicUnit)
                 .orElse("");
@@ -62,7 +67,9 @@ record TopicEffects(Admin admin, TopicDescription topic) {
         long factor = name.endsWith(".hours") ? 3_600_000 : name.endsWith(".minutes") ? 60_000 : 1;
         return factor == 1 || synonym.value().startsWith("-")
                 ? synonym.value()
-                : new BigInteger(synonym.value().strip()).multiply(BigInteger.valueOf(factor)).toString();
+                : new BigInteger(synonym.value().strip())
+                        .multiply(BigInteger.valueOf(factor))
+                        .toString();
     }
 
     /**
@@ -76,17 +83,19 @@ record TopicEffects(Admin admin, TopicDescription topic) {
                         .toList();
         var view = new AdminView(admin, false);
         Map<Partition, Long> starts = view.startOffsets(online);
-        Map<Partition, Long> ends = beforeMs == null ? view.endOffsets(online) : view.offsetsAt(online, beforeMs);
+        Map<Partition, Long> ends =
+                beforeMs == null ? view.endOffsets(online) : view.offsetsAt(online, beforeMs);
         List<@Nullable Long> counts = new ArrayList<>();
         for (int number = 0; number < topic.partitions().size(); number++) {
             Long start = starts.get(new Partition(topic.name(), number));
             Long end = ends.get(new Partition(topic.name(), number));
-            counts.add(start == null || end == null ? null : Long.valueOf(Math.max(0, end - start)));
+            counts.add(
+                    start == null || end == null ? null : Long.valueOf(Math.max(0, end - start)));
         }
         return counts;
     }
 
-    private List<Effect> readers() {
+    List<Effect> readers() {
         Set<String> groups = new TreeSet<>();
         Set<String> queues = new TreeSet<>();
         Set<String> webhooks = new TreeSet<>();
@@ -97,14 +106,16 @@ record TopicEffects(Admin admin, TopicDescription topic) {
                 boolean isQueue = group.type().orElse(null) == GroupType.SHARE;
                 if (id.startsWith(prefix)) {
                     webhooks.add(id.substring(prefix.length()));
-                } else if (partitions(id, isQueue).stream().anyMatch(each -> each.topic().equals(topic.name()))) {
+                } else if (partitions(id, isQueue).stream()
+                        .anyMatch(each -> each.topic().equals(topic.name()))) {
                     (isQueue ? queues : groups).add(id);
                 }
             }
         } catch (KafkaException e) {
             return List.of(Effect.note("The affected readers are unknown: " + e.getMessage()));
         }
-        List<Effect> effects = new ArrayList<>(Effect.ofReaders("consumer group", List.copyOf(groups)));
+        List<Effect> effects =
+                new ArrayList<>(Effect.ofReaders("consumer group", List.copyOf(groups)));
         effects.addAll(Effect.ofReaders("queue", List.copyOf(queues)));
         effects.addAll(Effect.ofReaders("webhook", List.copyOf(webhooks)));
         return effects;
@@ -113,9 +124,11 @@ record TopicEffects(Admin admin, TopicDescription topic) {
     private Set<TopicPartition> partitions(String group, boolean isQueue) {
         return isQueue
                 ? Futures.get(
-                                admin.listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
+                                admin.listShareGroupOffsets(
+                                                Map.of(group, new ListShareGroupOffsetsSpec()))
                                         .partitionsToOffsetInfo(group))
                         .keySet()
-                : Futures.get(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata()).keySet();
+                : Futures.get(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
+                        .keySet();
     }
 }

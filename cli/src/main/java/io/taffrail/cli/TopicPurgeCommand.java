@@ -68,9 +68,13 @@ final class TopicPurgeCommand implements Callable<Integer> {
     public Integer call() {
         Position position = PurgePlan.parse(before, Clock.systemUTC().millis());
         try (Admin admin = on.admin()) {
-            requirePurgeable(admin);
+            TopicDescription described = MissingTopic.describe(admin, topic);
+            requirePurgeable(admin, described);
             PurgePlan plan = PurgePlan.of(new AdminView(admin, false), topic, position, partitions);
-            if (planned.confirm(plan.plan(), "--before", plan.position())) {
+            if (planned.confirm(
+                    plan.plan().withEffects(new TopicEffects(admin, described)::readers),
+                    "--before",
+                    plan.position())) {
                 delete(admin, plan);
             } else {
                 show(plan.ranges());
@@ -79,8 +83,7 @@ final class TopicPurgeCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void requirePurgeable(Admin admin) {
-        TopicDescription described = MissingTopic.describe(admin, topic);
+    private void requirePurgeable(Admin admin, TopicDescription described) {
         ProtectedTopics.requireOther(topic);
         if (planned.isDryRun()) {
             Permissions.require(described, AclOperation.DELETE);

@@ -36,23 +36,33 @@ public record Effect(String text, boolean isLoss) {
     public static List<Effect> ofSetting(String name, String where, String before, String after) {
         if (before.strip().equals(after.strip())) {
             return List.of(
-                    note("%s stays %s%s: this change has no effect on it.".formatted(name, value(name, before), where)));
+                    note(
+                            "%s stays %s%s: this change has no effect on it."
+                                    .formatted(name, value(name, before), where)));
         }
         Effect change =
-                note("%s changes from %s to %s%s.".formatted(name, value(name, before), value(name, after), where));
+                note(
+                        "%s changes from %s to %s%s."
+                                .formatted(name, value(name, before), value(name, after), where));
         return mayDeleteRecords(name, before.strip(), after.strip())
-                ? List.of(change, new Effect("This change can delete existing records. They cannot be recovered.", true))
+                ? List.of(
+                        change,
+                        new Effect(
+                                "This change can delete existing records. They cannot be recovered.",
+                                true))
                 : List.of(change);
     }
 
     /** Whether a topic keeps fewer records with the new value. */
     public static boolean mayDeleteRecords(String name, String before, String after) {
         if (POLICY.matcher(name).matches()) {
-            return Stream.of("delete", "compact").anyMatch(each -> after.contains(each) && !before.contains(each));
+            return Stream.of("delete", "compact")
+                    .anyMatch(each -> after.contains(each) && !before.contains(each));
         }
         return LIMIT.matcher(name).matches()
                 && after.matches("\\+?\\d+")
-                && (!before.matches("\\+?\\d+") || new BigInteger(after).compareTo(new BigInteger(before)) < 0);
+                && (!before.matches("\\+?\\d+")
+                        || new BigInteger(after).compareTo(new BigInteger(before)) < 0);
     }
 
     /**
@@ -69,14 +79,19 @@ public record Effect(String text, boolean isLoss) {
      * @param records as in {@link #ofTopicDeletion}
      */
     public static Effect ofExpiry(String topic, List<@Nullable Long> records) {
-        return note("Older than the new retention in %s now: %s.".formatted(topic, records(records)));
+        return note(
+                "Older than the new retention in %s now: %s.".formatted(topic, records(records)));
     }
 
     public static Effect ofGroupDeletion(String group, Map<Partition, Long> offsets) {
-        List<String> topics = offsets.keySet().stream().map(Partition::topic).distinct().sorted().toList();
+        List<String> topics =
+                offsets.keySet().stream().map(Partition::topic).distinct().sorted().toList();
         return new Effect(
                 "This deletes group %s with its committed offsets in %s%s. If consumers use this group id again, auto.offset.reset determines where they start."
-                        .formatted(group, count(offsets.size(), "partition"), topics.isEmpty() ? "" : " of " + names(topics)),
+                        .formatted(
+                                group,
+                                count(offsets.size(), "partition"),
+                                topics.isEmpty() ? "" : " of " + names(topics)),
                 true);
     }
 
@@ -88,11 +103,18 @@ public record Effect(String text, boolean isLoss) {
      */
     public static List<Effect> ofReaders(String kind, @Nullable List<String> readers) {
         if (readers == null) {
-            return List.of(note("The affected " + kind + "s are unknown: a coordinator is not responding."));
+            return List.of(
+                    note(
+                            "The affected "
+                                    + kind
+                                    + "s are unknown: a coordinator is not responding."));
         }
         return readers.isEmpty()
                 ? List.of()
-                : List.of(note("This affects %s: %s.".formatted(count(readers.size(), kind), names(readers))));
+                : List.of(
+                        note(
+                                "This affects %s: %s."
+                                        .formatted(count(readers.size(), kind), names(readers))));
     }
 
     public static String count(long count, String thing) {

@@ -21,14 +21,17 @@ class EffectTest {
         "local.retention.ms, 100, 7, false",
         "segment.ms, 100, 7, false"
     })
-    void aSettingThatKeepsFewerRecordsIsALoss(String name, String before, String after, boolean isLoss) {
-        assertThat(Effect.ofSetting(name, "", before, after).stream().anyMatch(Effect::isLoss)).isEqualTo(isLoss);
+    void aSettingThatKeepsFewerRecordsIsALoss(
+            String name, String before, String after, boolean isLoss) {
+        assertThat(Effect.ofSetting(name, "", before, after).stream().anyMatch(Effect::isLoss))
+                .isEqualTo(isLoss);
     }
 
     @Test
     void anUnknownCountIsNotZero() {
         assertThat(Effect.ofTopicDeletion("t", Arrays.asList(0L, null)).text())
-                .contains("2 partitions with an unknown number of records in 1 unavailable partition");
+                .contains(
+                        "2 partitions with an unknown number of records in 1 unavailable partition");
         assertThat(Effect.ofTopicDeletion("t", Arrays.asList(1_200L, null)).text())
                 .contains("up to 1,200 records, and an unknown number");
         assertThat(Effect.ofTopicDeletion("t", List.of(0L)).text()).contains("with 0 records");

@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.sun.net.httpserver.HttpServer;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import io.taffrail.standalone.FreePorts;
 import io.taffrail.standalone.Installed;
 import io.taffrail.standalone.Program;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -97,7 +97,7 @@ class DialogsPageTest {
         try (var services =
                         new ServicesInProcess(directory, settings("controller.broker-defaults"));
                 var hanging = new HangingProducers(services);
- var spare = new SpareBroker(services)) {
+                var spare = new SpareBroker(services)) {
             services.broker(settings("broker.kafka"))
                     .broker(settings("broker.kafka"))
                     .gateway(

@@ -521,7 +521,8 @@ class AlertConditionsTest {
                                     producer.send(new ProducerRecord<>(topic, "key", "value"))
                                             .get();
                                     try (Stream<Path> files =
-                                            Files.list(directory.resolve("spare/" + topic + "-0"))) {
+                                            Files.list(
+                                                    directory.resolve("spare/" + topic + "-0"))) {
                                         return files.filter(
                                                         file -> file.toString().endsWith(".log"))
                                                 .sorted()

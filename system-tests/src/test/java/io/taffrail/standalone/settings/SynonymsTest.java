@@ -52,15 +52,25 @@ class SynonymsTest {
             call("POST", "/topics/old/records", "2");
             String ofTopic = "/v3/clusters/local/topics/old/configs/retention.ms";
             String plan = call("PUT", ofTopic + "?dry_run=true", THIRTY_DAYS);
-            assertThat(plan).contains("from 7776000000 (90 d) to 2592000000 (30 d)", "can delete", "up to 1 record");
+            assertThat(plan)
+                    .contains(
+                            "from 7776000000 (90 d) to 2592000000 (30 d)",
+                            "can delete",
+                            "up to 1 record");
             assertThat(call("PUT", DEFAULTS + "/log.retention.ms?dry_run=true", THIRTY_DAYS))
                     .contains("from 7776000000 (90 d)", "can delete", "1 topic: old");
 
             call("PUT", DEFAULTS + "/log.retention.ms", "{\"value\":\"8640000000\"}");
             String id = JsonMapper.shared().readTree(plan).get("plan_id").asString();
             assertThat(call("PUT", ofTopic + "?plan_id=" + id, THIRTY_DAYS)).contains("40901");
-            assertThat(call("PUT", DEFAULTS + "/log.retention.hours?dry_run=true", "{\"value\":\"9000\"}"))
-                    .contains("has no effect", "log.retention.ms (DYNAMIC_DEFAULT_BROKER_CONFIG) takes precedence");
+            assertThat(
+                            call(
+                                    "PUT",
+                                    DEFAULTS + "/log.retention.hours?dry_run=true",
+                                    "{\"value\":\"9000\"}"))
+                    .contains(
+                            "has no effect",
+                            "log.retention.ms (DYNAMIC_DEFAULT_BROKER_CONFIG) takes precedence");
             assertThat(call("GET", "/v3/clusters/local/brokers/1/configs/log.retention.hours", ""))
                     .contains("\"value\":\"2400\"");
         }
@@ -68,7 +78,8 @@ class SynonymsTest {
 
     private static ConfigEntry describe(Admin admin, String name) throws Exception {
         var broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
-        return admin.describeConfigs(List.of(broker), new DescribeConfigsOptions().includeSynonyms(true))
+        return admin.describeConfigs(
+                        List.of(broker), new DescribeConfigsOptions().includeSynonyms(true))
                 .all()
                 .get()
                 .get(broker)

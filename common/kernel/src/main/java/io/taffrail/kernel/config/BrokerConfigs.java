@@ -9,19 +9,18 @@ import static io.taffrail.kernel.config.ConfigType.INT;
 import static io.taffrail.kernel.config.ConfigType.LONG;
 import static io.taffrail.kernel.config.ConfigType.STRING;
 
-import java.util.stream.Collectors;
-import java.util.Objects;
 import io.taffrail.kernel.config.ConfigKey.Synonym;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -303,13 +302,17 @@ public final class BrokerConfigs {
     }
 
     private static Synonym synonym(String name) {
-        return synonymsOf(name).stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+        return synonymsOf(name).stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** For a candidate of a topic's setting, whose value is in the topic's unit. */
     public static String inOwnUnit(ConfigValue.Candidate candidate) {
         String first = synonymsOf(candidate.name()).getFirst().name();
-        return Objects.requireNonNullElse(convert(candidate.value(), first, candidate.name()), candidate.value());
+        return Objects.requireNonNullElse(
+                convert(candidate.value(), first, candidate.name()), candidate.value());
     }
 
     /**

@@ -51,7 +51,9 @@ public final class EffectiveConfigs {
     }
 
     private EffectiveConfigs(
-            EffectiveConfigs other, Map<String, String> onBroker, Map<String, String> onAllBrokers) {
+            EffectiveConfigs other,
+            Map<String, String> onBroker,
+            Map<String, String> onAllBrokers) {
         this.image = other.image;
         this.onBroker = onBroker;
         this.onAllBrokers = onAllBrokers;
@@ -60,7 +62,8 @@ public final class EffectiveConfigs {
 
     /** The same with that broker's dynamic settings. */
     public EffectiveConfigs onBroker(int brokerId) {
-        return new EffectiveConfigs(this, image.configs(ConfigResource.broker(brokerId)), onAllBrokers);
+        return new EffectiveConfigs(
+                this, image.configs(ConfigResource.broker(brokerId)), onAllBrokers);
     }
 
     /** The same if this broker, or all brokers, had these dynamic settings. */
@@ -169,7 +172,9 @@ public final class EffectiveConfigs {
     public ConfigValue describedValue(String name) {
         ConfigKey key = BrokerConfigs.key(name);
         List<Synonym> unconverted =
-                BrokerConfigs.synonymsOf(name).stream().map(each -> new Synonym(each.name(), 1)).toList();
+                BrokerConfigs.synonymsOf(name).stream()
+                        .map(each -> new Synonym(each.name(), 1))
+                        .toList();
         return new ConfigValue(key, candidates(key, unconverted));
     }
 

@@ -142,7 +142,9 @@ public final class DescribeConfigsHandler implements ApiHandler {
             if (isAsked(resource, key) && (isThisNode || isClusterWide)) {
                 // The list of the cluster's settings shows each as it was given.
                 ConfigValue value =
-                        isThisNode ? effective.describedValue(key.name()) : effective.brokerValue(key.name());
+                        isThisNode
+                                ? effective.describedValue(key.name())
+                                : effective.brokerValue(key.name());
                 ConfigValue.Candidate first = value.candidates().getFirst();
                 String text = BrokerConfigs.convert(first.value(), first.name(), key.name());
                 result.configs().add(entry(request, value, text, ConfigValue.Candidate::value));
@@ -192,7 +194,8 @@ public final class DescribeConfigsHandler implements ApiHandler {
         return entry;
     }
 
-    private static List<DescribeConfigsSynonym> synonyms(ConfigValue value, Function<ConfigValue.Candidate, String> text) {
+    private static List<DescribeConfigsSynonym> synonyms(
+            ConfigValue value, Function<ConfigValue.Candidate, String> text) {
         return value.candidates().stream()
                 .map(candidate ->
                         new DescribeConfigsSynonym()

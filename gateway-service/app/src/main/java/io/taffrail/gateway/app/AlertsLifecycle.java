@@ -1,26 +1,17 @@
 package io.taffrail.gateway.app;
 
 import io.taffrail.gateway.alerts.AlertPublisher;
-import io.taffrail.gateway.alerts.LagThresholds;
 import io.taffrail.gateway.dashboard.Dashboard;
-import io.taffrail.gateway.dashboard.QueueAlerts;
-import io.taffrail.gateway.dashboard.connect.ConnectClusters;
-import io.taffrail.gateway.dashboard.connect.ConnectorAlerts;
 import io.taffrail.gateway.link.api.LinkedCluster;
-import io.taffrail.kernel.access.Access;
-import io.taffrail.kernel.access.Caller;
-import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.OwnProcess;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.SmartLifecycle;
 
 /** Publishes alerts while the gateway is connected to its cluster. */

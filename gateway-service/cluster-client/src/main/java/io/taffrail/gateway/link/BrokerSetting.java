@@ -1,6 +1,5 @@
 package io.taffrail.gateway.link;
 
-import java.util.Map;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.ConfigKey.Synonym;
 import io.taffrail.kernel.config.ConfigSource;
@@ -9,6 +8,7 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,8 @@ public record BrokerSetting(
     public @Nullable String value() {
         return candidates.isEmpty()
                 ? null
-                : BrokerConfigs.convert(candidates.getFirst().value(), candidates.getFirst().name(), name);
+                : BrokerConfigs.convert(
+                        candidates.getFirst().value(), candidates.getFirst().name(), name);
     }
 
     public ConfigSource source() {
@@ -46,8 +47,10 @@ public record BrokerSetting(
             return this;
         }
         List<Candidate> now = new ArrayList<>();
-        addDynamic(now, image.configs(ConfigResource.broker(brokerId)), ConfigSource.DYNAMIC_BROKER);
-        addDynamic(now, image.configs(ConfigResource.ALL_BROKERS), ConfigSource.DYNAMIC_ALL_BROKERS);
+        addDynamic(
+                now, image.configs(ConfigResource.broker(brokerId)), ConfigSource.DYNAMIC_BROKER);
+        addDynamic(
+                now, image.configs(ConfigResource.ALL_BROKERS), ConfigSource.DYNAMIC_ALL_BROKERS);
         for (Candidate told : candidates) {
             boolean isOfTheBroker =
                     told.source() != ConfigSource.DYNAMIC_BROKER

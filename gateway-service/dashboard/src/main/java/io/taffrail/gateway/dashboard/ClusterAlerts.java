@@ -1,16 +1,12 @@
 package io.taffrail.gateway.dashboard;
 
-import java.util.Optional;
 import io.taffrail.gateway.alerts.Alert;
 import io.taffrail.gateway.alerts.LagThresholds;
 import io.taffrail.gateway.alerts.Observation;
-import io.taffrail.gateway.dashboard.ClusterViews.Problem;
-import io.taffrail.gateway.dashboard.Finding.Harm;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.lag.Lag;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The problems of the overview page as alerts, and which of them could be checked. */
@@ -24,7 +20,12 @@ record ClusterAlerts(ClusterViewBuilder views, LagThresholds thresholds) {
                         .filter(Finding::needsAttention)
                         .map(Finding::toAlert)
                         .toList();
-        return new Observation(present, alert -> views.others().isMeasured().test(alert) && isMeasured(alert) && !isHidden(alert, present));
+        return new Observation(
+                present,
+                alert ->
+                        views.others().isMeasured().test(alert)
+                                && isMeasured(alert)
+                                && !isHidden(alert, present));
     }
 
     /** Empty unless the group exceeds its threshold. */
@@ -40,9 +41,11 @@ record ClusterAlerts(ClusterViewBuilder views, LagThresholds thresholds) {
                         GROUP_LAG,
                         Alert.WARNING,
                         group.name(),
-                        "Group %s is more than %s behind".formatted(group.name(), Durations.ofMs(thresholdMs)),
+                        "Group %s is more than %s behind"
+                                .formatted(group.name(), Durations.ofMs(thresholdMs)),
                         "Unconsumed records: %d. The oldest is %s old."
-                                .formatted(group.records(), Durations.ofSeconds(seconds.longValue())),
+                                .formatted(
+                                        group.records(), Durations.ofSeconds(seconds.longValue())),
                         "Start or add consumers, or make them faster."));
     }
 

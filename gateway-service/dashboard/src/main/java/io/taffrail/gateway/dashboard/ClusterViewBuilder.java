@@ -1,9 +1,7 @@
 package io.taffrail.gateway.dashboard;
 
-import java.util.Collection;
-import io.taffrail.gateway.alerts.Observation;
 import io.taffrail.gateway.alerts.LagThresholds;
-import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
+import io.taffrail.gateway.alerts.Observation;
 import io.taffrail.gateway.dashboard.CachedQuorum.QuorumAnswer;
 import io.taffrail.gateway.dashboard.ClusterFindings.Facts;
 import io.taffrail.gateway.dashboard.ClusterViews.Broker;
@@ -14,6 +12,7 @@ import io.taffrail.gateway.dashboard.ClusterViews.Nodes;
 import io.taffrail.gateway.dashboard.ClusterViews.Overview;
 import io.taffrail.gateway.dashboard.ClusterViews.Throughput;
 import io.taffrail.gateway.dashboard.EventViews.Event;
+import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.metadata.Endpoint;
@@ -21,6 +20,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -90,7 +90,7 @@ record ClusterViewBuilder(
                 diagnosis.facts().disks(),
                 events,
                 OpenListeners.of(image, quorum.controllerViews(), listensOn),
- alertTopic.isEmpty() ? null : alertTopic);
+                alertTopic.isEmpty() ? null : alertTopic);
     }
 
     /**
@@ -137,7 +137,8 @@ record ClusterViewBuilder(
         Collection<GroupEntry> entries = groups == null ? List.of() : groups.groups().values();
         List<Finding> more = new ArrayList<>(transactions);
         others.present().forEach(alert -> more.add(Finding.of(alert)));
-        entries.forEach(group -> ClusterAlerts.lag(group, thresholds).map(Finding::of).ifPresent(more::add));
+        entries.forEach(group ->
+                ClusterAlerts.lag(group, thresholds).map(Finding::of).ifPresent(more::add));
         return new Diagnosis(
                 facts,
                 HealthReport.findings(facts, entries, more).stream()
@@ -147,7 +148,9 @@ record ClusterViewBuilder(
 
     private boolean isReplacedByThreshold(Finding finding) {
         String name = finding.problem().name();
-        return finding.harm() == Finding.Harm.GROUP_BEHIND && name != null && thresholds.ms(name) != null;
+        return finding.harm() == Finding.Harm.GROUP_BEHIND
+                && name != null
+                && thresholds.ms(name) != null;
     }
 
     private long sizeBytes(String topic) {

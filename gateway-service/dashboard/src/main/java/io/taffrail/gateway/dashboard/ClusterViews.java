@@ -32,7 +32,7 @@ public final class ClusterViews {
             Map<Integer, Map<String, Disk>> disks,
             List<Event> events,
             List<String> openListeners,
- @Nullable String alertTopic) {}
+            @Nullable String alertTopic) {}
 
     /**
      * @param level ok, warn or bad
@@ -52,7 +52,8 @@ public final class ClusterViews {
      * @param sinceMs null when this gateway does not know it
      * @param effect what it means for users
      * @param advice what to do about it
-     * @param page that helps: broker, brokers, topic, topics, group, groups, queues, connectors, topology or events
+     * @param page that helps: broker, brokers, topic, topics, group, groups, queues, connectors,
+     *     topology or events
      * @param name of that broker, topic or group; null for the other pages
      */
     public record Problem(

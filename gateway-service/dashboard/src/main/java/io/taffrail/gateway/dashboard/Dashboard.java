@@ -1,7 +1,6 @@
 package io.taffrail.gateway.dashboard;
 
 import io.taffrail.gateway.access.CallerAccess;
-import io.taffrail.gateway.alerts.LagThresholds;
 import io.taffrail.gateway.alerts.Observation;
 import io.taffrail.gateway.dashboard.CachedQuorum.QuorumAnswer;
 import io.taffrail.gateway.dashboard.EventViews.Event;
@@ -260,7 +259,7 @@ public final class Dashboard {
                                                 newest,
                                                 problemTimes,
                                                 listensOn,
- others.alertTopic(),
+                                                others.alertTopic(),
                                                 access)));
     }
 
@@ -357,7 +356,15 @@ public final class Dashboard {
 
     private ClusterViewBuilder views(QuorumAnswer seen, @Nullable GroupSnapshot snapshot) {
         return new ClusterViewBuilder(
-                tally(), brokers, states, seen, snapshot, hanging.last(), others.last(), others.thresholds(), clock.nowMs());
+                tally(),
+                brokers,
+                states,
+                seen,
+                snapshot,
+                hanging.last(),
+                others.last(),
+                others.thresholds(),
+                clock.nowMs());
     }
 
     private TopicViewBuilder topicViews(ImageTally now, @Nullable GroupSnapshot snapshot) {

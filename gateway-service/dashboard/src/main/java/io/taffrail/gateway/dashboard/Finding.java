@@ -1,8 +1,8 @@
 package io.taffrail.gateway.dashboard;
 
-import java.util.Locale;
 import io.taffrail.gateway.alerts.Alert;
 import io.taffrail.gateway.dashboard.ClusterViews.Problem;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,7 +84,15 @@ record Finding(Harm harm, String key, String brief, Problem problem) {
                     default -> "connectors";
                 };
         String what = alert.summary();
-        return of(harm, alert.id(), what, what, null, alert.effect(), alert.advice(), new Page(page, alert.subject()));
+        return of(
+                harm,
+                alert.id(),
+                what,
+                what,
+                null,
+                alert.effect(),
+                alert.advice(),
+                new Page(page, alert.subject()));
     }
 
     Alert toAlert() {

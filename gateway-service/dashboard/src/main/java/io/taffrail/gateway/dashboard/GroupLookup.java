@@ -65,8 +65,8 @@ final class GroupLookup {
                                         standing.description(),
                                         round.groups().getOrDefault(progress.group(), List.of()),
                                         round.unavailable(progress, metadata.image()),
- standing.committed(),
-entry,
+                                        standing.committed(),
+                                        entry,
                                         clock.nowMs())));
     }
 }

@@ -1,6 +1,5 @@
 package io.taffrail.gateway.dashboard;
 
-import java.util.Objects;
 import io.taffrail.gateway.dashboard.GroupSnapshot.GroupEntry;
 import io.taffrail.gateway.dashboard.GroupViews.Group;
 import io.taffrail.gateway.dashboard.GroupViews.GroupDetail;
@@ -17,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -100,11 +100,21 @@ final class GroupViewBuilder {
                             member.clientId(), member.clientHost(), member.instanceId(), assigned));
         }
         List<Position> positions = new ArrayList<>();
-        lags.forEach(lag -> positions.add(position(lag, owners.get(lag.partition()), entry, nowMs)));
+        lags.forEach(
+                lag -> positions.add(position(lag, owners.get(lag.partition()), entry, nowMs)));
         for (TopicPartition each : unavailable) {
             String offset = Objects.toString(committed.get(each), null);
             positions.add(
-                    new Position(each.topic(), each.partition(), offset, null, null, null, null, owners.get(each), null));
+                    new Position(
+                            each.topic(),
+                            each.partition(),
+                            offset,
+                            null,
+                            null,
+                            null,
+                            null,
+                            owners.get(each),
+                            null));
         }
         return new GroupDetail(
                 group.group(),
@@ -120,7 +130,7 @@ final class GroupViewBuilder {
                 entry == null ? null : Rounding.tenths(entry.writtenPerS()),
                 entry != null && entry.isMeasured(),
                 unavailable.isEmpty(),
- false);
+                false);
     }
 
     private static Position position(

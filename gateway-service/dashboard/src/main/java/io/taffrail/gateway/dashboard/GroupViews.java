@@ -60,7 +60,7 @@ public final class GroupViews {
             @Nullable Double writtenPerS,
             boolean measured,
             boolean complete,
- boolean hasHiddenTopics) {}
+            boolean hasHiddenTopics) {}
 
     /**
      * @param instanceId {@code group.instance.id}, or null
@@ -76,7 +76,8 @@ public final class GroupViews {
      * The offset and the lag of the group in a partition.
      *
      * @param committed the committed offset, or null
-     * @param start null while the partition is unavailable; likewise {@code end} and {@code records}
+     * @param start null while the partition is unavailable; likewise {@code end} and {@code
+     *     records}
      * @param member the member that the partition is assigned to, or null
      * @param stuckSinceMs since when that member has committed nothing although there are records
      *     to read; null while it goes on

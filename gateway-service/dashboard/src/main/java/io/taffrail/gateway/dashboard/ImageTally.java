@@ -116,7 +116,8 @@ record ImageTally(
                     withoutLeader.add(topic.name(), partition.partition(), partition.replicas());
                 }
                 // A replica that is being added is not a missing one (KIP-352).
-                if (partition.isr().size() < partition.replicas().size() - partition.addingReplicas().size()) {
+                if (partition.isr().size()
+                        < partition.replicas().size() - partition.addingReplicas().size()) {
                     underReplicatedHere++;
                     countLacking(topic, partition);
                 }
@@ -137,7 +138,7 @@ record ImageTally(
             List<Integer> lacking =
                     partition.replicas().stream()
                             .filter(id -> !partition.isr().contains(id))
-.filter(id -> !partition.addingReplicas().contains(id))
+                            .filter(id -> !partition.addingReplicas().contains(id))
                             .toList();
             boolean isBelowMinimum = isBelowMinimum(configs, topic.name(), partition);
             underMinIsr += isBelowMinimum ? 1 : 0;

@@ -54,7 +54,9 @@ public final class OtherProblems {
         long nowMs = clock.nowMs();
         if (round.isDone() && Math.abs(nowMs - startedMs) >= AGE_MS_MAX) {
             startedMs = nowMs;
-            round = CompletableFuture.runAsync(() -> last = measurement.get(), Thread::startVirtualThread);
+            round =
+                    CompletableFuture.runAsync(
+                            () -> last = measurement.get(), Thread::startVirtualThread);
         }
         long leftMs = Math.clamp(startedMs + WAIT_MS - nowMs, 0, WAIT_MS);
         return round.handle((_, _) -> true).completeOnTimeout(false, leftMs, TimeUnit.MILLISECONDS);

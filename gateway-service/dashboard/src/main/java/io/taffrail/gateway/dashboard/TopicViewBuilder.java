@@ -89,7 +89,8 @@ record TopicViewBuilder(
         TopicSample sample = measured == null ? TopicSample.NONE : measured;
         String name = topic.name();
         // Brokers may have dynamic defaults of their own.
-        EffectiveConfigs configs = this.configs.onBroker(topic.partitions().getFirst().replicas().getFirst());
+        EffectiveConfigs configs =
+                this.configs.onBroker(topic.partitions().getFirst().replicas().getFirst());
         boolean isDeleted = configs.topicList(name, TopicConfigs.CLEANUP_POLICY).contains("delete");
         return new Topic(
                 name,

@@ -135,7 +135,9 @@ public final class ViewRights {
         }
         Problem problem = finding.problem();
         String group =
-                problem.page().equals("group") || problem.page().equals("queues") ? problem.name() : null;
+                problem.page().equals("group") || problem.page().equals("queues")
+                        ? problem.name()
+                        : null;
         String text =
                 String.join(
                         " ",
@@ -253,6 +255,6 @@ public final class ViewRights {
                         all.writtenPerS(),
                         seesAll && all.measured(),
                         all.complete(),
- !seesAll);
+                        !seesAll);
     }
 }

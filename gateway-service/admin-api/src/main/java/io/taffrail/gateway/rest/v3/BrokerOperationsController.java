@@ -1,7 +1,5 @@
 package io.taffrail.gateway.rest.v3;
 
-import java.util.Map;
-import io.taffrail.plan.Effect;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
@@ -16,9 +14,11 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -148,7 +148,9 @@ public final class BrokerOperationsController {
         long moving = led.stream().filter(partition -> partition.isr().size() > 1).count();
         return Effect.note(
                 "Other in-sync replicas take over the leadership of %s, which pause for a few milliseconds. The broker remains leader of %s without another in-sync replica. It keeps its replicas up to date, and does not become leader until the drain ends, even after a restart."
-                        .formatted(Effect.count(moving, "partition"), Effect.count(led.size() - moving, "partition")));
+                        .formatted(
+                                Effect.count(moving, "partition"),
+                                Effect.count(led.size() - moving, "partition")));
     }
 
     private static Drain resource(MetadataImage image, int id, Addresses addresses) {

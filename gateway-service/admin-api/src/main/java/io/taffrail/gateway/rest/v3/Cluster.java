@@ -1,7 +1,5 @@
 package io.taffrail.gateway.rest.v3;
 
-import java.util.function.Supplier;
-import io.taffrail.plan.Plan;
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
@@ -34,12 +32,14 @@ import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Plan;
 import io.taffrail.protocol.api.Listeners;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +57,8 @@ public final class Cluster {
     private final TopicDirectory topics;
     private final TopicUse use;
 
-    public Cluster(ClusterMetadata metadata, ClusterForUsers ports, TopicDirectory topics, TopicUse use) {
+    public Cluster(
+            ClusterMetadata metadata, ClusterForUsers ports, TopicDirectory topics, TopicUse use) {
         this.use = use;
         this.metadata = metadata;
         this.ports = ports;
@@ -271,14 +272,20 @@ public final class Cluster {
      * @param resource what they are settings of
      */
     void alter(ConfigResource resource, List<ConfigChange> changes, boolean isOnlyChecked) {
-        alter(resource, changes, isOnlyChecked, () -> new ConfigPlans(this).plan(Map.of(resource, changes)));
+        alter(
+                resource,
+                changes,
+                isOnlyChecked,
+                () -> new ConfigPlans(this).plan(Map.of(resource, changes)));
     }
 
-    void alter(ConfigResource resource, List<ConfigChange> changes, boolean isOnlyChecked, Supplier<Plan> plan) {
+    void alter(
+            ConfigResource resource,
+            List<ConfigChange> changes,
+            boolean isOnlyChecked,
+            Supplier<Plan> plan) {
         PlanRequest.ofThread()
-                .confirm(
-                        plan,
-                        () -> carryOut(admin().alterConfigs(resource, changes, true)));
+                .confirm(plan, () -> carryOut(admin().alterConfigs(resource, changes, true)));
         carryOut(admin().alterConfigs(resource, changes, isOnlyChecked));
         if (!isOnlyChecked) {
             awaitShown(image -> ConfigChanges.areShown(image.configs(resource), changes));

@@ -2,17 +2,11 @@ package io.taffrail.gateway.rest.v3;
 
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.rest.v3.Resources.Synonym;
-import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.ConfigCatalogue;
-import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.ConfigSource;
 import io.taffrail.kernel.config.ConfigValue;
 import io.taffrail.kernel.config.ConfigValue.Candidate;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.metadata.ConfigResource;
-import io.taffrail.kernel.metadata.MetadataImage;
-import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.plan.Plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

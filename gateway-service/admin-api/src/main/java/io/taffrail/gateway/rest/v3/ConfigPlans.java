@@ -1,15 +1,15 @@
 package io.taffrail.gateway.rest.v3;
 
-import io.taffrail.kernel.metadata.ConfigResource;
-import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerSetting;
+import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.ConfigSource;
 import io.taffrail.kernel.config.ConfigValue;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
+import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
@@ -41,7 +41,8 @@ final class ConfigPlans {
      * @param name of its synonyms, the one in the smallest unit
      * @param precedence the name and source that override the changed value, or null
      */
-    private record Transition(String name, String before, String after, @Nullable String precedence) {}
+    private record Transition(
+            String name, String before, String after, @Nullable String precedence) {}
 
     ConfigPlans(Cluster cluster) {
         this.cluster = cluster;
@@ -68,7 +69,10 @@ final class ConfigPlans {
                                 "name", name,
                                 "before", shown(name, before.get(name)),
                                 "after", shown(name, change.value()),
-                                "effective", transitions.keySet().stream().map(ConfigPlans::json).toList()));
+                                "effective",
+                                        transitions.keySet().stream()
+                                                .map(ConfigPlans::json)
+                                                .toList()));
             }
         });
         return new Plan("alter_configs", targets).withEffects(() -> effects(all));
@@ -115,21 +119,30 @@ final class ConfigPlans {
                             after.key().name(),
                             before.value(),
                             after.value(),
-                            isOverridden ? first.name() + " (" + ConfigChanges.source(first.source()) + ")" : null);
+                            isOverridden
+                                    ? first.name()
+                                            + " ("
+                                            + ConfigChanges.source(first.source())
+                                            + ")"
+                                    : null);
             found.computeIfAbsent(transition, _ -> new ArrayList<>()).add(broker);
         }
         return found;
     }
 
     private List<Integer> brokersOf(ConfigResource resource) {
-        if (resource.type() != ConfigResource.Type.TOPIC && !resource.equals(ConfigResource.ALL_BROKERS)) {
+        if (resource.type() != ConfigResource.Type.TOPIC
+                && !resource.equals(ConfigResource.ALL_BROKERS)) {
             return List.of(Integer.parseInt(resource.name()));
         }
         TopicImage topic = topicOf(resource);
         return image.nodes().stream()
                 .filter(node -> node.role() == NodeRole.BROKER)
                 .map(NodeImage::id)
-                .filter(id -> topic == null || topic.partitions().stream().anyMatch(each -> each.hasReplica(id)))
+                .filter(id ->
+                        topic == null
+                                || topic.partitions().stream()
+                                        .anyMatch(each -> each.hasReplica(id)))
                 .sorted()
                 .toList();
     }
@@ -139,7 +152,8 @@ final class ConfigPlans {
         NodeImage node = image.node(id);
         if (node == null
                 || node.fenced()
-                || !(cluster.brokers().settings(id).join() instanceof Answer.Given<List<BrokerSetting>>(var settings))) {
+                || !(cluster.brokers().settings(id).join()
+                        instanceof Answer.Given<List<BrokerSetting>>(var settings))) {
             return cluster.configs().onBroker(id);
         }
         Map<String, String> file = new HashMap<>();
@@ -158,11 +172,14 @@ final class ConfigPlans {
             for (Map<Transition, List<Integer>> transitions : settings) {
                 transitions.forEach((each, brokers) -> {
                     String where = transitions.size() == 1 ? owner : owner + on(brokers);
-                    effects.addAll(Effect.ofSetting(each.name(), where, each.before(), each.after()));
+                    effects.addAll(
+                            Effect.ofSetting(each.name(), where, each.before(), each.after()));
                     if (each.precedence() != null) {
-                        effects.add(Effect.note(each.precedence() + " takes precedence" + where + "."));
+                        effects.add(
+                                Effect.note(each.precedence() + " takes precedence" + where + "."));
                     }
-                    if (Effect.mayDeleteRecords(each.name(), each.before().strip(), each.after().strip())) {
+                    if (Effect.mayDeleteRecords(
+                            each.name(), each.before().strip(), each.after().strip())) {
                         effects.addAll(topic == null ? inheritors(each) : losses(topic, each));
                     }
                 });
@@ -180,7 +197,9 @@ final class ConfigPlans {
         List<Effect> effects = new ArrayList<>();
         if (change.name().equals(TopicConfigs.RETENTION_MS)) {
             long retentionMs = Long.parseLong(change.after().strip());
-            effects.add(Effect.ofExpiry(topic.name(), cluster.use().recordsOlderThan(topic, retentionMs)));
+            effects.add(
+                    Effect.ofExpiry(
+                            topic.name(), cluster.use().recordsOlderThan(topic, retentionMs)));
         }
         effects.addAll(cluster.use().readers(cluster, topic.name()).effects());
         return effects;
@@ -195,7 +214,9 @@ final class ConfigPlans {
                                 cluster.topics(image.clusterId()).stream()
                                         .filter(topic -> !topic.internal())
                                         .map(TopicImage::name)
-                                        .filter(topic -> !image.configs(ConfigResource.topic(topic)).containsKey(name))
+                                        .filter(topic ->
+                                                !image.configs(ConfigResource.topic(topic))
+                                                        .containsKey(name))
                                         .sorted()
                                         .toList()));
         if (!cluster.caller().now().isUnlimited()) {

@@ -1,8 +1,5 @@
 package io.taffrail.gateway.rest.v3;
 
-import java.util.ArrayList;
-import io.taffrail.plan.Effect;
-import io.taffrail.plan.Partition;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.link.Answer;
@@ -16,10 +13,13 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.plan.Effect;
 import io.taffrail.plan.OffsetToken;
+import io.taffrail.plan.Partition;
 import io.taffrail.plan.Plan;
 import io.taffrail.plan.Position;
 import io.taffrail.plan.ResetPlan;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +101,8 @@ public final class GroupResets {
                             true));
         }
         String token = new OffsetToken(offsets, Map.of()).toString();
-        return Plan.of("delete_group", "consumer_group_id", group, "offsets", token).withEffects(() -> effects);
+        return Plan.of("delete_group", "consumer_group_id", group, "offsets", token)
+                .withEffects(() -> effects);
     }
 
     /**

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.taffrail.gateway.definition.TopicChange.Difference;
 import io.taffrail.gateway.rest.v3.Resources.Link;
 import io.taffrail.gateway.rest.v3.Resources.Metadata;
+import io.taffrail.plan.Effect;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,7 @@ final class OperationResources {
      * @param dryRun whether nothing was deleted
      * @param recordsCount how many go in all partitions, counted as offsets
      * @param position the planned offsets as a token; null if no partition is selected
+     * @param effects of a dry run: the readers of the topic
      */
     record RecordDeletion(
             String kind,
@@ -54,7 +56,11 @@ final class OperationResources {
             @JsonProperty("records_count") long recordsCount,
             List<DeletedRecords> data,
             @Nullable String position,
-            @JsonProperty("plan_id") String planId) {}
+            @JsonProperty("plan_id") String planId,
+            List<PlanEffect> effects) {}
+
+    /** An {@link Effect} of a dry run. */
+    record PlanEffect(String text, @JsonProperty("is_loss") boolean isLoss) {}
 
     /**
      * One partition's.

@@ -61,14 +61,16 @@ public record TopicUse(PartitionReader reader, Answer<WorkQueue.Directory> queue
         return new Readers(
                 groups,
                 shareGroups.stream()
-                        .filter(group -> webhooks.stream().noneMatch(id -> id.group().equals(group)))
+                        .filter(group ->
+                                webhooks.stream().noneMatch(id -> id.group().equals(group)))
                         .toList(),
                 webhooks.stream().map(Webhook.Id::name).toList(),
                 access.isUnlimited());
     }
 
     private static @Nullable List<String> groups(GroupDirectory directory, String topic) {
-        if (!(directory.list().join() instanceof Answer.Given<List<GroupDirectory.Listed>>(var all))) {
+        if (!(directory.list().join()
+                instanceof Answer.Given<List<GroupDirectory.Listed>>(var all))) {
             return null;
         }
         List<String> names = new ArrayList<>();
@@ -94,7 +96,8 @@ public record TopicUse(PartitionReader reader, Answer<WorkQueue.Directory> queue
     private static boolean reads(Standing group, String topic) {
         return Stream.concat(
                         group.committed().keySet().stream(),
-                        group.description().members().stream().flatMap(member -> member.assigned().stream()))
+                        group.description().members().stream()
+                                .flatMap(member -> member.assigned().stream()))
                 .anyMatch(partition -> partition.topic().equals(topic));
     }
 
@@ -102,7 +105,8 @@ public record TopicUse(PartitionReader reader, Answer<WorkQueue.Directory> queue
         if (!(queues instanceof Answer.Given<WorkQueue.Directory>(var directory))) {
             return List.of();
         }
-        return directory.list(access).join() instanceof Answer.Given<List<WorkQueue.Listed>>(var all)
+        return directory.list(access).join()
+                        instanceof Answer.Given<List<WorkQueue.Listed>>(var all)
                 ? all.stream()
                         .filter(queue -> queue.topic().equals(topic))
                         .map(WorkQueue.Listed::group)
@@ -129,7 +133,8 @@ public record TopicUse(PartitionReader reader, Answer<WorkQueue.Directory> queue
                         .map(each -> new TopicPartition(topic.name(), each.partition()))
                         .toList();
         PartitionReader all = reader.of(Isolation.UNCOMMITTED);
-        Map<TopicPartition, Answer<Long>> starts = all.offsets(online, PartitionReader.EARLIEST).join();
+        Map<TopicPartition, Answer<Long>> starts =
+                all.offsets(online, PartitionReader.EARLIEST).join();
         Map<TopicPartition, Answer<Long>> ends = all.offsets(online, timestampMs).join();
         List<@Nullable Long> counts = new ArrayList<>();
         for (PartitionImage each : topic.partitions()) {

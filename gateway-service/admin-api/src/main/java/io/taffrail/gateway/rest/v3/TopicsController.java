@@ -1,7 +1,5 @@
 package io.taffrail.gateway.rest.v3;
 
-import java.util.stream.Stream;
-import io.taffrail.plan.Effect;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.link.ClusterAdmin;
@@ -10,6 +8,7 @@ import io.taffrail.gateway.rest.v3.Resources.Topic;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import io.taffrail.protocol.access.AuthorizedOperations;
 import jakarta.servlet.http.HttpServletRequest;
@@ -17,6 +16,7 @@ import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -117,15 +117,16 @@ public final class TopicsController {
                 .confirm(
                         () ->
                                 Plan.of(
-                                        "add_partitions",
-                                        "topic_name",
-                                        name,
-                                        "topic_id",
-                                        before.id(),
-                                        "before",
-                                        before.partitions().size(),
-                                        "after",
-                                        count).withEffects(() -> List.of(growth(before, count))),
+                                                "add_partitions",
+                                                "topic_name",
+                                                name,
+                                                "topic_id",
+                                                before.id(),
+                                                "before",
+                                                before.partitions().size(),
+                                                "after",
+                                                count)
+                                        .withEffects(() -> List.of(growth(before, count))),
                         () -> {
                             if (isChanged) {
                                 cluster.carryOut(
@@ -167,15 +168,24 @@ public final class TopicsController {
         TopicUse.Readers readers = cluster.use().readers(cluster, topic.name());
         return Plan.of(
                         "delete_topic",
-                        "topic_name", topic.name(),
-                        "topic_id", topic.id(),
-                        "partitions_count", topic.partitions().size(),
-                        "consumer_groups", readers.groups(),
-                        "queues", readers.queues(),
-                        "webhooks", readers.webhooks())
+                        "topic_name",
+                        topic.name(),
+                        "topic_id",
+                        topic.id(),
+                        "partitions_count",
+                        topic.partitions().size(),
+                        "consumer_groups",
+                        readers.groups(),
+                        "queues",
+                        readers.queues(),
+                        "webhooks",
+                        readers.webhooks())
                 .withEffects(() ->
                         Stream.concat(
-                                        Stream.of(Effect.ofTopicDeletion(topic.name(), cluster.use().records(topic))),
+                                        Stream.of(
+                                                Effect.ofTopicDeletion(
+                                                        topic.name(),
+                                                        cluster.use().records(topic))),
                                         readers.effects().stream())
                                 .toList());
     }

@@ -61,7 +61,7 @@ public final class SessionController {
             boolean createsTopics,
             @Nullable String clusterId,
             boolean hasConnect,
- boolean isRestricted) {}
+            boolean isRestricted) {}
 
     /** Who the user is, and what that user may do on the cluster. */
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
@@ -79,7 +79,7 @@ public final class SessionController {
                         || now.allowsAny(Operation.CREATE, ResourceKind.TOPIC),
                 isKnown ? metadata.image().clusterId() : null,
                 !connect.isEmpty(),
- !now.isUnlimited());
+                !now.isUnlimited());
     }
 
     /** A user who shows nothing has no name of his own. */
