@@ -2,10 +2,10 @@ package io.taffrail.gateway.search;
 
 import io.taffrail.gateway.filter.RecordMatcher;
 import io.taffrail.gateway.link.Read;
-import io.taffrail.gateway.stream.LargeRecordTurn;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
+import io.taffrail.schema.format.LargeRecordTurn;
 import java.nio.ByteBuffer;
 
 /**
@@ -82,7 +82,7 @@ final class BatchSearch implements AutoCloseable {
             reader.open(batches, at);
             boolean isWanted = mayMatch();
             boolean hasMore = true;
-            while (hasMore && turn.next(reader)) {
+            while (hasMore && reader.next(turn::takeFor)) {
                 if (!isWanted) {
                     isWanted = matcher.isEncoded(reader);
                     if (!isWanted && reader.valueLength() >= 0) {

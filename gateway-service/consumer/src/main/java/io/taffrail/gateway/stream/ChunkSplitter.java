@@ -1,9 +1,12 @@
 package io.taffrail.gateway.stream;
 
 import io.taffrail.gateway.link.Read;
+import io.taffrail.gateway.schema.DataDecoder;
+import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
+import io.taffrail.schema.format.LargeRecordTurn;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +20,12 @@ final class ChunkSplitter {
     /** What JSON adds to a record: its place, time and field names. */
     private static final int JSON_BYTES = 160;
 
+    /** Few records come near the maximum of their schema, so only this part of it is counted. */
+    private static final int GROWTH_PART = 8;
+
     private final Read.Records read;
+    private final DataDecoder keys;
+    private final DataDecoder values;
     private final long decodedBytesMax;
     private final int countMax;
     private final LargeRecordTurn turn = new LargeRecordTurn();
@@ -46,8 +54,11 @@ final class ChunkSplitter {
             int wholeEnd,
             long decodedBytes) {}
 
-    private ChunkSplitter(Read.Records read, long decodedBytesMax, int countMax) {
+    private ChunkSplitter(
+            Read.Records read, KnownSchemas schemas, long decodedBytesMax, int countMax) {
         this.read = read;
+        this.keys = DataDecoder.ofKeys(schemas, read.partition().topic());
+        this.values = DataDecoder.ofValues(schemas, read.partition().topic());
         this.decodedBytesMax = decodedBytesMax;
         this.countMax = countMax;
         this.firstOffset = read.fromOffset();
@@ -58,9 +69,10 @@ final class ChunkSplitter {
      *
      * @param decodedBytesMax exceeded only by a range of one record
      */
-    static List<Range> split(Read.Records read, long decodedBytesMax, int countMax)
+    static List<Range> split(
+            Read.Records read, KnownSchemas schemas, long decodedBytesMax, int countMax)
             throws CorruptBatchException {
-        var splitter = new ChunkSplitter(read, decodedBytesMax, countMax);
+        var splitter = new ChunkSplitter(read, schemas, decodedBytesMax, countMax);
         try (var _ = splitter.turn;
                 var reader = Read.newReader()) {
             splitter.split(reader);
@@ -96,11 +108,14 @@ final class ChunkSplitter {
      */
     private boolean addBatch(BatchReader reader, int at, int end) throws CorruptBatchException {
         boolean hasBegun = false;
-        while (turn.next(reader)) {
+        while (reader.next(turn::takeFor)) {
             if (reader.offset() < firstOffset) {
                 continue;
             }
-            long size = JSON_BYTES + (long) reader.recordBytes();
+            long jsonBytesMax =
+                    keys.jsonBytesMax(reader.key(), reader)
+                            + values.jsonBytesMax(reader.value(), reader);
+            long size = JSON_BYTES + Math.max(reader.recordBytes(), jsonBytesMax / GROWTH_PART);
             if (offsets.count() > 0 && size > decodedBytesMax - decodedBytes) {
                 finish(reader.offset(), hasBegun ? end : at, at);
                 if (ranges.size() == countMax) {

@@ -9,6 +9,7 @@ import io.taffrail.gateway.stream.ChunkSplitter.Range;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
+import io.taffrail.schema.format.LargeRecordTurn;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +95,7 @@ public final class FetchedChunk {
             int countMax,
             Consumer<EncodedRecords> onEncoded)
             throws CorruptBatchException {
-        List<Range> ranges = ChunkSplitter.split(read, DECODED_BYTES_MAX, countMax);
+        List<Range> ranges = ChunkSplitter.split(read, schemas, DECODED_BYTES_MAX, countMax);
         List<FetchedChunk> chunks = new ArrayList<>(ranges.size());
         for (Range range : ranges) {
             boolean isLast = chunks.size() == ranges.size() - 1;
@@ -120,7 +122,7 @@ public final class FetchedChunk {
             var last = new BatchHeader();
             last.wrap(batches, range.wholeEnd());
             var part = new Read.Records(partition, read.fetched(), firstOffset, last.nextOffset());
-            Range all = ChunkSplitter.split(part, Long.MAX_VALUE, 1).getFirst();
+            Range all = ChunkSplitter.split(part, KnownSchemas.NONE, Long.MAX_VALUE, 1).getFirst();
             whole = new FetchedChunk(read, all, schemas, _ -> {}, true);
             toBatchEnd = new WeakReference<>(whole);
         }
@@ -306,14 +308,15 @@ public final class FetchedChunk {
 
     /** Shows each record of the chunk with its index, to a visitor that may wait for a lock. */
     public void walk(RecordVisitor visitor) throws CorruptBatchException {
-        walk(null, recordCount(), visitor);
+        walk(_ -> {}, recordCount(), visitor);
     }
 
     /** Shows these records, to a visitor that does not wait; see {@link LargeRecordTurn}. */
     public void walk(BitSet records, RecordVisitor visitor) throws CorruptBatchException {
         try (var turn = new LargeRecordTurn()) {
+            turn.takeFor(decodedBytes());
             walk(
-                    turn,
+                    turn::takeFor,
                     records.length(),
                     (index, record) -> {
                         if (records.get(index)) {
@@ -323,7 +326,7 @@ public final class FetchedChunk {
         }
     }
 
-    private void walk(@Nullable LargeRecordTurn turn, int count, RecordVisitor visitor)
+    private void walk(IntConsumer beforeRecord, int count, RecordVisitor visitor)
             throws CorruptBatchException {
         var header = new BatchHeader();
         int index = 0;
@@ -336,7 +339,7 @@ public final class FetchedChunk {
                     continue;
                 }
                 reader.open(batches, at);
-                while (index < count && (turn == null ? reader.next() : turn.next(reader))) {
+                while (index < count && reader.next(beforeRecord)) {
                     if (reader.offset() >= firstOffset) {
                         visitor.visit(index++, reader);
                     }

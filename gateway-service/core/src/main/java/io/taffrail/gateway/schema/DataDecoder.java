@@ -81,6 +81,13 @@ public final class DataDecoder {
                 : null;
     }
 
+    /** About the most JSON that the data can be decoded to; 0 if it has no schema. */
+    public long jsonBytesMax(@Nullable ByteBuffer data, BatchReader record) {
+        return data != null && find(data, record, true)
+                ? schema().schema().codec().jsonBytesMax(data.remaining())
+                : 0;
+    }
+
     /** The schema that was found last. */
     public KnownSchema schema() {
         return Objects.requireNonNull(schema);

@@ -86,6 +86,9 @@ public final class DataEncoder implements DataForm {
     static Misfit misfit(int schemaId, Misfit why) {
         // The codec calls all that it is given a record.
         String what = String.valueOf(why.getMessage()).replaceFirst("^the record is ", "it is ");
+        if (why.isTooLarge()) {
+            return Misfit.tooLarge("cannot be converted with schema " + schemaId + ": " + what);
+        }
         return new Misfit("does not match schema " + schemaId + ": " + what);
     }
 }

@@ -36,6 +36,9 @@ public final class BodyReader {
     /** The same for a body of which only some elements at a time become records. */
     private static final int HEAP_PER_BYTE_OF_ELEMENTS = 1;
 
+    /** A value of a control request as an object, and its part of the plan and the response. */
+    private static final int HEAP_PER_VALUE = 320;
+
     /**
      * After so many bytes other requests get their turn: a virtual thread keeps its processor while
      * it need not wait for its client.
@@ -44,11 +47,13 @@ public final class BodyReader {
 
     private final RequestMemory memory;
     private final int bytesMax;
+    private final long valuesMax;
     private final Set<ArrivingBody> arriving = ConcurrentHashMap.newKeySet();
 
     public BodyReader(RequestMemory memory, int bytesMax) {
         this.memory = memory;
         this.bytesMax = bytesMax;
+        this.valuesMax = Math.max(HeldBytes.FIRST_BYTES, memory.bytesMax() / 2 / HEAP_PER_VALUE);
     }
 
     /**
@@ -107,9 +112,40 @@ public final class BodyReader {
                 Body::close);
     }
 
+    /** The same of a control request, whose values all become objects. */
+    public Body readControl(HttpServletRequest request) throws IOException, InterruptedException {
+        return isSmall(request)
+                ? readText(request)
+                : authorized(request, readControl(Incoming.of(request)), Body::close);
+    }
+
     /** The same of a body whose first bytes were already read. */
-    public Body readText(Incoming body) throws IOException, InterruptedException {
-        return onHeap(hold(body, true), HEAP_PER_BYTE, 0);
+    public Body readControl(Incoming incoming) throws IOException, InterruptedException {
+        try (HeldBytes body = hold(incoming, true)) {
+            long values = countValues(body);
+            if (values > valuesMax) {
+                throw new ProblemException(
+                        Problem.tooLarge(
+                                "the body has about %d values, but the limit is %d: split the request, or increase taffrail.gateway.request-bytes-max"
+                                        .formatted(values, valuesMax)));
+            }
+            return onHeap(body, HEAP_PER_BYTE, HEAP_PER_VALUE * values);
+        }
+    }
+
+    /** Also within strings, since a schema in a string is parsed too. */
+    private static long countValues(HeldBytes body) throws IOException {
+        long count = 0;
+        byte[] part = new byte[(int) Math.min(body.size() + 1, HeldBytes.FIRST_BYTES)];
+        try (InputStream in = body.stream()) {
+            for (int length = in.read(part); length >= 0; length = in.read(part)) {
+                for (int i = 0; i < length; i++) {
+                    byte each = part[i];
+                    count += each == ',' || each == '{' || each == '[' || each == ';' ? 1 : 0;
+                }
+            }
+        }
+        return count;
     }
 
     /** The same of an array, whose elements are sent a few at a time. */
@@ -149,7 +185,7 @@ public final class BodyReader {
         return request.getHeader("Content-Encoding") != null;
     }
 
-    private Body onHeap(HeldBytes body, int heapPerByte, int heapBytes)
+    private Body onHeap(HeldBytes body, int heapPerByte, long heapBytes)
             throws InterruptedException {
         try (body) {
             ReservedMemory heap =

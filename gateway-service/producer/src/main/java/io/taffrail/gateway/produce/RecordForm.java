@@ -104,6 +104,8 @@ public record RecordForm(
     }
 
     private static Rejected misfit(String what, Misfit why) {
-        return new Rejected(Rejection.INVALID_RECORD, "the " + what + " " + why.getMessage());
+        return new Rejected(
+                why.isTooLarge() ? Rejection.MESSAGE_TOO_LARGE : Rejection.INVALID_RECORD,
+                "the " + what + " " + why.getMessage());
     }
 }

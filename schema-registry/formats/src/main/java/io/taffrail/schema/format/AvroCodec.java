@@ -28,6 +28,7 @@ final class AvroCodec implements RecordCodec {
 
     private final Schema schema;
     private final AvroType plain;
+    private final JsonGrowth growth;
 
     /** Compiled on first use, since only Confluent's routes need it. */
     private volatile @Nullable AvroType tagged;
@@ -35,6 +36,7 @@ final class AvroCodec implements RecordCodec {
     AvroCodec(Schema schema) {
         this.schema = schema;
         this.plain = compile(schema, false);
+        this.growth = JsonGrowth.of(schema);
     }
 
     private static AvroType compile(Schema schema, boolean isTagged) {
@@ -49,6 +51,11 @@ final class AvroCodec implements RecordCodec {
             tagged = root;
         }
         return root;
+    }
+
+    @Override
+    public long jsonBytesMax(int recordBytes) {
+        return growth.bytesFor(recordBytes);
     }
 
     @Override
@@ -110,15 +117,18 @@ final class AvroCodec implements RecordCodec {
     public byte[] decode(byte[] record, int from, int to, Unions unions) throws Misfit {
         JsonStreams.Output out = new JsonStreams.Output(to - from);
         AvroInput in = new AvroInput(record, from, to);
-        try (JsonGenerator json = out.generator()) {
-            root(unions).read(in, json);
+        try (var turn = new LargeRecordTurn()) {
+            turn.takeFor(jsonBytesMax(to - from));
+            try (JsonGenerator json = out.generator()) {
+                root(unions).read(in, json);
+            }
             in.finish();
+            return out.toByteArray();
         } catch (Unfit e) {
             throw e.misfit();
         } catch (JacksonException e) {
             throw new Misfit(e.getOriginalMessage());
         }
-        return out.toByteArray();
     }
 
     /** Makes the types of one schema, each record once. */

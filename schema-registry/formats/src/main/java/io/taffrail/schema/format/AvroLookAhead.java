@@ -6,6 +6,9 @@ import tools.jackson.core.ObjectReadContext;
 /** Additional passes over a record's JSON, with which unions choose a branch for an object. */
 final class AvroLookAhead {
 
+    private static final long BYTES_MIN = 16 << 20;
+    private static final long PASSES_MAX = 64;
+
     private final byte[] json;
     private final int from;
     private final int to;
@@ -15,7 +18,7 @@ final class AvroLookAhead {
         this.json = json;
         this.from = from;
         this.to = to;
-        this.bytesLeft = Bounds.bytesMax(to - from);
+        this.bytesLeft = Math.max(BYTES_MIN, PASSES_MAX * (to - from));
     }
 
     /** A parser that starts at that byte of the JSON. */

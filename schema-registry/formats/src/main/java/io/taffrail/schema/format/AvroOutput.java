@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 
 /**
- * The bytes of one record while they are written. Its size is bounded by that of the JSON, since
- * defaults can make much of little.
+ * The bytes of one record while they are written. Its size is limited, since defaults can make much
+ * of little.
  */
 final class AvroOutput {
 
@@ -17,7 +17,6 @@ final class AvroOutput {
     private final byte[] json;
     private final int from;
     private final int to;
-    private final long bytesMax;
     private @Nullable AvroLookAhead lookAhead;
     private byte[] bytes;
     private int size;
@@ -27,7 +26,6 @@ final class AvroOutput {
         this.json = json;
         this.from = from;
         this.to = to;
-        this.bytesMax = Bounds.bytesMax(to - from);
         this.bytes = new byte[reservedBytes + to - from + VARINT_BYTES_MAX];
         this.size = reservedBytes;
     }
@@ -142,6 +140,7 @@ final class AvroOutput {
         if (bytes.length - size >= length) {
             return;
         }
+        int bytesMax = Bounds.RESULT_BYTES_MAX;
         long needed = (long) size + length;
         if (needed > bytesMax) {
             throw new Unfit(

@@ -9,15 +9,15 @@ final class Bounds {
     /** In JSON a union adds a level of its own to each. */
     static final int JSON_DEPTH_MAX = 2 * DEPTH_MAX + 10;
 
-    private static final int SMALL_BYTES = 16 << 20;
-    private static final int GROWTH = 64;
+    static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+
+    /** A record in its other form, which names and default values make longer. */
+    static final int RESULT_BYTES_MAX = Math.clamp(HEAP_BYTES / 16, 16 << 20, 1 << 30);
+
+    /** A record as the objects of a library. */
+    static final long TREE_BYTES_MAX = Math.max(HEAP_BYTES / 4, 32 << 20);
 
     private Bounds() {}
-
-    /** How long a record may become in its other form: names and defaults make it longer. */
-    static long bytesMax(int givenBytes) {
-        return Math.min(Integer.MAX_VALUE - 64, Math.max(SMALL_BYTES, (long) GROWTH * givenBytes));
-    }
 
     static int deeper(int depth) throws Unfit {
         if (depth >= DEPTH_MAX) {

@@ -66,23 +66,31 @@ final class JsonCodec implements RecordCodec {
 
     @Override
     public byte[] encode(byte[] json, int from, int to, int reservedBytes) throws Misfit {
-        JsonNode record;
-        try {
-            record = RECORDS.readTree(json, from, to - from);
+        try (var turn = new LargeRecordTurn()) {
+            turn.takeForTree(TreeSize.ofJson(json, from, to));
+            validate(RECORDS.readTree(json, from, to - from), to - from);
         } catch (JacksonException e) {
             throw JsonStreams.misfit(e);
-        }
-        if (record.isMissingNode()) {
-            throw new Misfit("", "JSON that matches the schema", "missing");
-        }
-        List<String> faults = validator.faultsOf(record, to - from);
-        if (!faults.isEmpty()) {
-            throw new Misfit(JsonSchema.join(faults));
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(reservedBytes + to - from);
         bytes.writeBytes(new byte[reservedBytes]);
         JsonTrees.minimize(json, from, to, bytes);
         return bytes.toByteArray();
+    }
+
+    private void validate(JsonNode record, int bytes) throws Misfit {
+        if (record.isMissingNode()) {
+            throw new Misfit("", "JSON that matches the schema", "missing");
+        }
+        List<String> faults = validator.faultsOf(record, bytes);
+        if (!faults.isEmpty()) {
+            throw new Misfit(JsonSchema.join(faults));
+        }
+    }
+
+    @Override
+    public long jsonBytesMax(int recordBytes) {
+        return recordBytes;
     }
 
     /** Without a check: what is in a topic should be seen, whatever its schema has become. */

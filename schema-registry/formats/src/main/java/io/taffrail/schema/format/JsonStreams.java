@@ -1,6 +1,7 @@
 package io.taffrail.schema.format;
 
 import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -50,7 +51,7 @@ final class JsonStreams {
     }
 
     /** JSON as it is written, up to a bound. */
-    static final class Output extends ByteArrayOutputStream {
+    static final class Output extends ByteArrayOutputStream implements Appendable {
 
         private final long bytesMax;
 
@@ -58,7 +59,7 @@ final class JsonStreams {
          * @param givenBytes how long the record is
          */
         Output(int givenBytes) {
-            this(2 * Math.min(givenBytes, 1 << 20) + 64, Bounds.bytesMax(givenBytes));
+            this(2 * Math.min(givenBytes, 1 << 20) + 64, Bounds.RESULT_BYTES_MAX);
         }
 
         private Output(int capacity, long bytesMax) {
@@ -76,11 +77,30 @@ final class JsonStreams {
             return FACTORY.createGenerator(ObjectWriteContext.empty(), this);
         }
 
+        /** Protobuf's printer never splits a character between two calls. */
+        @Override
+        public Appendable append(CharSequence text) {
+            writeBytes(text.toString().getBytes(StandardCharsets.UTF_8));
+            return this;
+        }
+
+        @Override
+        public Appendable append(CharSequence text, int start, int end) {
+            return append(text.subSequence(start, end));
+        }
+
+        @Override
+        public Appendable append(char character) {
+            return append(String.valueOf(character));
+        }
+
         @Override
         public synchronized void write(byte[] from, int start, int length) {
             if (count + (long) length > bytesMax) {
                 throw new StreamConstraintsException(
-                        "the record exceeds " + bytesMax + " bytes as JSON: read it as bytes");
+                        "the record exceeds "
+                                + Bounds.RESULT_BYTES_MAX
+                                + " bytes as JSON: read it as bytes, or increase TAFFRAIL_HEAP");
             }
             super.write(from, start, length);
         }

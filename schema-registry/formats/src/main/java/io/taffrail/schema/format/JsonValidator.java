@@ -1,7 +1,9 @@
 package io.taffrail.schema.format;
 
 import com.networknt.schema.Error;
+import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.InputFormat;
+import com.networknt.schema.OutputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaException;
 import com.networknt.schema.SchemaLocation;
@@ -114,32 +116,59 @@ final class JsonValidator {
     static List<String> faultsOf(JsonNode schema) {
         SpecificationVersion version =
                 SpecificationVersion.fromSchemaNode(schema).orElse(SpecificationVersion.DRAFT_7);
-        return DRAFTS.getSchema(SchemaLocation.of(version.getDialectId())).validate(schema).stream()
-                .map(JsonValidator::describe)
-                .toList();
+        return new FirstErrors(DRAFTS.getSchema(SchemaLocation.of(version.getDialectId())))
+                .validate(schema);
     }
 
     /** Why the value does not fit, each with its place; empty when it does. */
     List<String> faultsOf(JsonNode value, int bytes) throws Misfit {
         try {
-            return schema
-                    .validate(
-                            value,
-                            context ->
-                                    context.executionConfig(config ->
-                                            config.maxEvaluationDepth(DEPTH_MAX)
-                                                    .maxEvaluationSteps(
-                                                            STEPS_AT_LEAST
-                                                                    + (long) STEPS_PER_BYTE
-                                                                            * bytes)))
-                    .stream()
-                    .map(JsonValidator::describe)
-                    .toList();
+            var context = new FirstErrors(schema);
+            context.executionConfig(config ->
+                    config.maxEvaluationDepth(DEPTH_MAX)
+                            .maxEvaluationSteps(STEPS_AT_LEAST + (long) STEPS_PER_BYTE * bytes));
+            return context.validate(value);
         } catch (ValidationLimitExceededException e) {
             throw new Misfit(
                     "the record takes too many steps to validate: send a smaller record, or simplify the schema");
         } catch (SchemaException | SafePattern.TooSlow | ArithmeticException e) {
             throw new Misfit("the record cannot be validated: " + e.getMessage());
+        }
+    }
+
+    /** The library collects every error, and a short record can have millions. */
+    private static final class FirstErrors extends ExecutionContext {
+
+        private static final int COUNT_MAX = 20;
+
+        private final Schema schema;
+
+        FirstErrors(Schema schema) {
+            super(schema.createExecutionContext().getExecutionConfig());
+            this.schema = schema;
+        }
+
+        List<String> validate(JsonNode value) {
+            return schema.validate(this, value, OutputFormat.DEFAULT).stream()
+                    .map(JsonValidator::describe)
+                    .toList();
+        }
+
+        /** A list that has errors keeps some, so no result changes. */
+        @Override
+        public List<Error> getErrors() {
+            List<Error> errors = super.getErrors();
+            if (errors.size() > COUNT_MAX) {
+                errors.subList(COUNT_MAX, errors.size()).clear();
+            }
+            return errors;
+        }
+
+        @Override
+        public void addError(Error error) {
+            if (getErrors().size() < COUNT_MAX || isFailFast()) {
+                super.addError(error);
+            }
         }
     }
 

@@ -4,6 +4,8 @@ package io.taffrail.schema.format;
 public final class Misfit extends Exception {
     private static final long serialVersionUID = 1L;
 
+    private final boolean isTooLarge;
+
     /**
      * @param field where in the record, such as {@code items[2].price}; empty for the whole
      * @param expected what the schema wants there
@@ -14,6 +16,20 @@ public final class Misfit extends Exception {
     }
 
     public Misfit(String message) {
+        this(message, false);
+    }
+
+    private Misfit(String message, boolean isTooLarge) {
         super(message, null, false, false);
+        this.isTooLarge = isTooLarge;
+    }
+
+    public static Misfit tooLarge(String message) {
+        return new Misfit(message, true);
+    }
+
+    /** Whether the record may be valid, but exceeds a limit. */
+    public boolean isTooLarge() {
+        return isTooLarge;
     }
 }

@@ -7,12 +7,15 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.TypeRegistry;
 import com.google.protobuf.util.JsonFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import tools.jackson.core.JacksonException;
@@ -24,17 +27,23 @@ import tools.jackson.core.JacksonException;
  */
 final class ProtoCodec implements RecordCodec {
 
+    /** Encoding holds the JSON, with its numbers as text, and the message. */
+    private static final int TREES = 3;
+
     private final List<Descriptor> messages;
     private final ProtoMessages choices;
     private final ProtoReader reader;
     private final JsonFormat.Printer printer;
     private final TypeRegistry registry;
+    private final JsonGrowth growth;
 
     ProtoCodec(FileDescriptor file) {
         this.messages = file.getMessageTypes();
-        TypeRegistry.Builder types = TypeRegistry.newBuilder().add(messages);
-        file.getDependencies().forEach(each -> types.add(each.getMessageTypes()));
-        this.registry = types.add(ProtoUnknownAny.PLACEHOLDER).build();
+        List<Descriptor> types = new ArrayList<>(messages);
+        file.getDependencies().forEach(each -> types.addAll(each.getMessageTypes()));
+        this.registry =
+                TypeRegistry.newBuilder().add(types).add(ProtoUnknownAny.PLACEHOLDER).build();
+        this.growth = JsonGrowth.of(types);
         this.choices = new ProtoMessages(file);
         this.reader = new ProtoReader(registry);
         this.printer =
@@ -42,6 +51,11 @@ final class ProtoCodec implements RecordCodec {
                         .usingTypeRegistry(registry)
                         .alwaysPrintFieldsWithNoPresence()
                         .omittingInsignificantWhitespace();
+    }
+
+    @Override
+    public long jsonBytesMax(int recordBytes) {
+        return growth.bytesFor(recordBytes);
     }
 
     @Override
@@ -60,7 +74,8 @@ final class ProtoCodec implements RecordCodec {
         if (messages.isEmpty()) {
             throw new Misfit("the schema defines no message, so it cannot describe records");
         }
-        try {
+        try (var turn = new LargeRecordTurn()) {
+            turn.takeForTree(TREES * TreeSize.ofJson(json, from, to));
             DynamicMessage message = read(ProtoJson.parse(json, from, to));
             if (!message.isInitialized()) {
                 throw new Misfit("the record is missing " + message.getInitializationErrorString());
@@ -113,34 +128,41 @@ final class ProtoCodec implements RecordCodec {
 
     @Override
     public byte[] decode(byte[] record, int from, int to, Unions unions) throws Misfit {
-        AvroInput indexes = new AvroInput(record, from, to);
-        DynamicMessage message;
-        try {
-            Descriptor type = type(indexes);
-            message = message(type, record, indexes.position(), to);
-        } catch (Unfit e) {
-            message = withoutIndexes(record, from, to, e.misfit());
-        }
-        try {
-            return withType(message, print(message, Bounds.bytesMax(to - from)))
-                    .getBytes(StandardCharsets.UTF_8);
+        try (var turn = new LargeRecordTurn()) {
+            turn.takeFor(jsonBytesMax(to - from));
+            AvroInput indexes = new AvroInput(record, from, to);
+            DynamicMessage message;
+            try {
+                Descriptor type = type(indexes);
+                message = message(type, record, indexes.position(), to, turn);
+            } catch (Unfit e) {
+                message = withoutIndexes(record, from, to, turn, e.misfit());
+            }
+            return withType(message, print(message, to - from));
+        } catch (JacksonException e) {
+            throw new Misfit(e.getOriginalMessage());
         } catch (IOException | IllegalArgumentException e) {
             // The printer throws the latter for values such as a Timestamp after the year 9999.
             throw new Misfit(String.valueOf(e.getMessage()));
         }
     }
 
-    private String print(DynamicMessage message, long charsMax) throws IOException {
-        BoundedText out = new BoundedText(charsMax);
+    private byte[] print(DynamicMessage message, int recordBytes) throws IOException {
         try {
-            printer.appendTo(message, out);
-            return out.toString();
+            return printed(message, recordBytes).toByteArray();
         } catch (InvalidProtocolBufferException e) {
             // Few records have an Any of an unknown type, so only those are copied.
-            out = new BoundedText(charsMax);
-            printer.appendTo(ProtoUnknownAny.wrap(message, registry, 0), out);
-            return ProtoUnknownAny.unwrap(out.toString());
+            Message wrapped = ProtoUnknownAny.wrap(message, registry, 0);
+            return ProtoUnknownAny.unwrap(
+                            printed(wrapped, recordBytes).toString(StandardCharsets.ISO_8859_1))
+                    .getBytes(StandardCharsets.ISO_8859_1);
         }
+    }
+
+    private JsonStreams.Output printed(Message message, int recordBytes) throws IOException {
+        var out = new JsonStreams.Output(recordBytes);
+        printer.appendTo(message, out);
+        return out;
     }
 
     /** The type with which {@link #decode} reads a record that starts with those bytes. */
@@ -153,7 +175,7 @@ final class ProtoCodec implements RecordCodec {
     }
 
     /** Names the message type if the field names would select another one. */
-    private String withType(DynamicMessage message, String json) {
+    private byte[] withType(DynamicMessage message, byte[] json) {
         Descriptor type = message.getDescriptorForType();
         if (type.equals(messages.getFirst()) || !ProtoReader.special(type).isEmpty()) {
             return json;
@@ -166,17 +188,23 @@ final class ProtoCodec implements RecordCodec {
         if (choices.byFields(printed).equals(type)) {
             return json;
         }
-        return "{\""
-                + ProtoReader.TYPE
-                + "\":\""
-                + type.getFullName()
-                + (json.equals("{}") ? "\"" : "\",")
-                + json.substring(1);
+        String field =
+                "{\""
+                        + ProtoReader.TYPE
+                        + "\":\""
+                        + type.getFullName()
+                        + (json.length == 2 ? "\"" : "\",");
+        byte[] start = field.getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(start.length + json.length - 1)
+                .put(start)
+                .put(json, 1, json.length - 1)
+                .array();
     }
 
-    private static DynamicMessage message(Descriptor type, byte[] record, int from, int to)
-            throws Misfit {
+    private DynamicMessage message(
+            Descriptor type, byte[] record, int from, int to, LargeRecordTurn turn) throws Misfit {
         try {
+            turn.takeForTree(TreeSize.ofProtobuf(type, registry, record, from, to));
             return DynamicMessage.parseFrom(
                     type, CodedInputStream.newInstance(record, from, to - from));
         } catch (InvalidProtocolBufferException e) {
@@ -191,11 +219,11 @@ final class ProtoCodec implements RecordCodec {
     }
 
     /** Some serializers, that of kafkajs among them, write the first message without its place. */
-    private DynamicMessage withoutIndexes(byte[] record, int from, int to, Misfit otherwise)
-            throws Misfit {
+    private DynamicMessage withoutIndexes(
+            byte[] record, int from, int to, LargeRecordTurn turn, Misfit otherwise) throws Misfit {
         if (!messages.isEmpty()) {
             try {
-                DynamicMessage message = message(messages.getFirst(), record, from, to);
+                DynamicMessage message = message(messages.getFirst(), record, from, to, turn);
                 if (message.getUnknownFields().asMap().isEmpty()) {
                     return message;
                 }
@@ -221,40 +249,5 @@ final class ProtoCodec implements RecordCodec {
             throw new Unfit("without a message", AvroInput.SAME_SCHEMA);
         }
         return type;
-    }
-
-    /** Text up to a bound, since a few bytes can stand for a message with many fields. */
-    private static final class BoundedText implements Appendable {
-
-        private final StringBuilder text = new StringBuilder();
-        private final long charsMax;
-
-        BoundedText(long charsMax) {
-            this.charsMax = charsMax;
-        }
-
-        @Override
-        public Appendable append(CharSequence more) throws IOException {
-            return append(more, 0, more.length());
-        }
-
-        @Override
-        public Appendable append(CharSequence more, int start, int end) throws IOException {
-            if (text.length() + (long) end - start > charsMax) {
-                throw new IOException("the record exceeds " + charsMax + " characters as JSON");
-            }
-            text.append(more, start, end);
-            return this;
-        }
-
-        @Override
-        public Appendable append(char more) throws IOException {
-            return append(String.valueOf(more));
-        }
-
-        @Override
-        public String toString() {
-            return text.toString();
-        }
     }
 }

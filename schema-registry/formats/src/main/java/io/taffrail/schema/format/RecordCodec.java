@@ -37,6 +37,9 @@ public interface RecordCodec {
     /** The record as JSON on one line. */
     byte[] decode(byte[] record, int from, int to, Unions unions) throws Misfit;
 
+    /** About the most that {@link #decode} returns for a record of that size. */
+    long jsonBytesMax(int recordBytes);
+
     Strings strings();
 
     /**

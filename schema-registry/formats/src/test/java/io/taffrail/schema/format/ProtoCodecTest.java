@@ -189,7 +189,7 @@ class ProtoCodecTest {
         }
         assertThatThrownBy(() -> codec.decode(record, 0, record.length, Unions.PLAIN))
                 .isInstanceOf(Misfit.class)
-                .hasMessageContaining("characters as JSON");
+                .hasMessageContaining("bytes as JSON");
     }
 
     @Test

@@ -169,7 +169,10 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
         try {
             return schema.encoder().ofJson(data.raw());
         } catch (Misfit e) {
-            throw Malformed.payload("The " + name + " " + e.getMessage());
+            String detail = "The " + name + " " + e.getMessage();
+            throw e.isTooLarge()
+                    ? new Malformed(Problem.tooLarge(detail))
+                    : Malformed.payload(detail);
         }
     }
 

@@ -59,7 +59,7 @@ public final class RequestReader extends AbstractHttpMessageConverter<Object> {
                         headers.getFirst(HttpHeaders.CONTENT_ENCODING),
                         headers.getFirst(HttpHeaders.CONTENT_TYPE));
         try {
-            Body body = bodies.readText(incoming);
+            Body body = bodies.readControl(incoming);
             // The parsed objects live as long as the request, so their memory counts until its end.
             RequestContextHolder.currentRequestAttributes()
                     .registerDestructionCallback(

@@ -150,7 +150,7 @@ public final class TopicDefinitionsController {
     private List<TopicDefinition> read(HttpServletRequest request)
             throws IOException, InterruptedException {
 
-        try (Body body = bodies.readText(request)) {
+        try (Body body = bodies.readControl(request)) {
             return DefinitionReader.read(body.bytes());
         } catch (IllegalArgumentException e) {
             throw Cluster.invalid(String.valueOf(e.getMessage()));

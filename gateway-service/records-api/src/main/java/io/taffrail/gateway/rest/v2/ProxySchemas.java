@@ -97,7 +97,10 @@ record ProxySchemas(@Nullable Chosen keys, @Nullable Chosen values) {
         try {
             return record.withPrefixed(isKey, schema.encoder().ofJson(json), schema.encoder());
         } catch (Misfit e) {
-            throw refused(MISFIT, "record " + index + ": the " + what + " " + e.getMessage());
+            String detail = "record " + index + ": the " + what + " " + e.getMessage();
+            throw e.isTooLarge()
+                    ? new ProblemException(Problem.tooLarge(detail))
+                    : refused(MISFIT, detail);
         }
     }
 

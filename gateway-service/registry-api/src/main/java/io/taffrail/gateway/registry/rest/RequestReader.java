@@ -168,7 +168,7 @@ final class RequestReader {
     }
 
     private JsonNode object(HttpCall call) throws IOException, InterruptedException {
-        try (Body body = bodies.readText(call.request())) {
+        try (Body body = bodies.readControl(call.request())) {
             byte[] text = body.bytes();
             JsonFault fault = JsonFault.of(text, 0, text.length);
             if (fault != null) {

@@ -1,0 +1,49 @@
+package io.taffrail.schema.format;
+
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Lets one thread of the process at a time decompress or convert large records. Their size is known
+ * only when the work has begun, too late to reserve memory with the request. The holder must not
+ * wait for a client, for the cluster or for memory.
+ */
+public final class LargeRecordTurn implements AutoCloseable {
+
+    /** Below this, all cores together use at most a sixteenth of the heap. */
+    private static final long LARGE_BYTES =
+            Math.max(1 << 20, Bounds.HEAP_BYTES / 128 / Runtime.getRuntime().availableProcessors());
+
+    /** The heap that the conversion of a record takes for each of its bytes, with all copies. */
+    private static final int HEAP_PER_BYTE = 8;
+
+    private static final ReentrantLock TURN = new ReentrantLock(true);
+
+    private boolean isTaken;
+
+    /** Waits for the turn if a record of that size is large. */
+    public void takeFor(long recordBytes) {
+        if (recordBytes > LARGE_BYTES && !isTaken) {
+            TURN.lock();
+            isTaken = true;
+        }
+    }
+
+    /** The same for a record that a library holds as objects. */
+    void takeForTree(long heapBytes) throws Misfit {
+        if (heapBytes > Bounds.TREE_BYTES_MAX) {
+            throw Misfit.tooLarge(
+                    "the record has too many values: converting it takes about %d bytes, but the limit is %d: split it, or increase TAFFRAIL_HEAP"
+                            .formatted(heapBytes, Bounds.TREE_BYTES_MAX));
+        }
+        takeFor(heapBytes / HEAP_PER_BYTE);
+    }
+
+    /** Ends the turn, on the thread that took it. It can be taken again. */
+    @Override
+    public void close() {
+        if (isTaken) {
+            isTaken = false;
+            TURN.unlock();
+        }
+    }
+}
