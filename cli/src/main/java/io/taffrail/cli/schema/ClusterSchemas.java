@@ -34,10 +34,12 @@ public final class ClusterSchemas {
     private final Cluster cluster;
     private final Map<Integer, Optional<ParsedSchema>> byId = new HashMap<>();
     private final Map<UUID, Optional<ParsedSchema>> byGuid = new HashMap<>();
-    private final Map<Use, Affinity> affinities = new HashMap<>();
+    private final Map<Use, Optional<Related>> byUse = new HashMap<>();
     private boolean isWarned;
 
     private record Use(String topic, boolean isKey, int id) {}
+
+    private record Related(ParsedSchema schema, Affinity affinity) {}
 
     /** A schema and the id that its records begin with. */
     public record Numbered(int id, ParsedSchema schema) {}
@@ -72,15 +74,25 @@ public final class ClusterSchemas {
         if (id == RecordId.NONE) {
             return Optional.empty();
         }
-        return byId(id).filter(schema ->
-                affinities
-                        .computeIfAbsent(new Use(topic, isKey, id), use -> affinity(use, schema))
-                        .allows(data.length));
+        var use = new Use(topic, isKey, id);
+        return hasGateway()
+                ? byUse.computeIfAbsent(use, this::related)
+                        .filter(related -> related.affinity().allows(data.length))
+                        .map(Related::schema)
+                : Optional.empty();
     }
 
-    private Affinity affinity(Use use, ParsedSchema schema) {
+    /** Each context has its own ids, and the topic's subject selects one. */
+    private Optional<Related> related(Use use) {
+        String within = "&subject=" + encoded(Affinity.subject(use.topic(), use.isKey()));
+        return find("/schemas/ids/" + use.id() + QUALIFIED + within)
+                .map(this::parse)
+                .map(schema -> new Related(schema, affinity(use, schema, within)));
+    }
+
+    private Affinity affinity(Use use, ParsedSchema schema, String within) {
         List<String> subjects = new ArrayList<>();
-        find("/schemas/ids/" + use.id() + "/subjects?deleted=true")
+        find("/schemas/ids/" + use.id() + "/subjects?deleted=true" + within)
                 .ifPresent(list -> list.forEach(name -> subjects.add(name.asString(""))));
         String own = Affinity.subject(use.topic(), use.isKey());
         if (subjects.contains(own)) {
@@ -161,6 +173,12 @@ public final class ClusterSchemas {
             String name = reference.path("name").asString("");
             if (known.containsKey(name)) {
                 continue;
+            }
+            if (reference.path("version").asInt(0) < 1) {
+                throw new CommandFailure(
+                        "The reference "
+                                + name
+                                + " has no fixed version, so the order of its fields is unknown. Upgrade the gateway, or use --stored to bypass schemas.");
             }
             String version = "/versions/" + reference.path("version").asInt(0) + "?deleted=true";
             // A schema that is fetched by id has no subject, so its references come qualified.

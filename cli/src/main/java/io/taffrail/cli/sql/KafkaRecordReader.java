@@ -27,6 +27,7 @@ final class KafkaRecordReader implements RecordReader {
     private final RecordDecoder decoder;
     private final ReadProgress progress;
     private final BooleanSupplier isStopped;
+    private final Runnable atEnd;
     private final java.util.function.Consumer<String> notes;
     private @Nullable OffsetRange range;
 
@@ -34,6 +35,7 @@ final class KafkaRecordReader implements RecordReader {
      * @param consumer must not reset its offsets
      * @param left shared with the other threads of the scan
      * @param isStopped whether no more records are wanted
+     * @param atEnd throws if what was read is not valid
      */
     KafkaRecordReader(
             Consumer<byte[], byte[]> consumer,
@@ -41,6 +43,7 @@ final class KafkaRecordReader implements RecordReader {
             RecordDecoder decoder,
             ReadProgress progress,
             BooleanSupplier isStopped,
+            Runnable atEnd,
             java.util.function.Consumer<String> notes) {
         this.notes = notes;
         this.consumer = consumer;
@@ -48,6 +51,7 @@ final class KafkaRecordReader implements RecordReader {
         this.decoder = decoder;
         this.progress = progress;
         this.isStopped = isStopped;
+        this.atEnd = atEnd;
     }
 
     @Override
@@ -55,6 +59,9 @@ final class KafkaRecordReader implements RecordReader {
         long lastNewsNs = System.nanoTime();
         while (true) {
             OffsetRange now = range == null ? begin() : range;
+            if (now == null) {
+                atEnd.run();
+            }
             if (now == null || isStopped.getAsBoolean()) {
                 return List.of();
             }

@@ -2,6 +2,7 @@ package io.taffrail.cli.sql;
 
 import io.taffrail.cli.command.Cluster;
 import io.taffrail.cli.command.CommandFailure;
+import io.taffrail.cli.command.Futures;
 import io.taffrail.cli.schema.ShownRecords;
 import io.taffrail.schema.format.TypeDescription;
 import io.taffrail.sql.RecordParts;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
@@ -27,6 +29,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +95,7 @@ public final class KafkaTopics implements Topics {
 
     @Override
     public TopicLog open(String topic, OptionalLong sinceMs) {
+        Uuid id = idOf(topic);
         try (Consumer<byte[], byte[]> consumer = consumer("earliest")) {
             Set<TopicPartition> partitions =
                     consumer.partitionsFor(topic).stream()
@@ -122,8 +126,26 @@ public final class KafkaTopics implements Topics {
                                     new RecordDecoder(shown.get(), parts),
                                     progress,
                                     () -> isStopped,
+                                    () -> requireSame(topic, id),
                                     notes),
                     progress);
+        }
+    }
+
+    private Uuid idOf(String topic) {
+        try (Admin admin = cluster.admin()) {
+            return Objects.requireNonNull(
+                            Futures.get(admin.describeTopics(List.of(topic)).allTopicNames())
+                                    .get(topic))
+                    .topicId();
+        }
+    }
+
+    /** A consumer continues at its offset in a new topic of the same name. */
+    private void requireSame(String topic, Uuid id) {
+        if (!idOf(topic).equals(id)) {
+            throw new CommandFailure(
+                    "Topic " + topic + " was recreated during the query. Run the query again.");
         }
     }
 

@@ -72,6 +72,7 @@ class ReadingTest {
                         decoder,
                         new ReadProgress(),
                         () -> false,
+                        () -> {},
                         notes::add)) {
             assertThat(reader.next()).extracting(TopicRecord::offset).containsExactly(8L);
             assertThat(reader.next()).isEmpty();

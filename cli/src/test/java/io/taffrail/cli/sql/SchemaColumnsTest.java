@@ -419,6 +419,15 @@ class SchemaColumnsTest {
     }
 
     @Test
+    void theMessageNameIsKnownEvenIfTheNewestRecordsHaveOnlyOne() throws Exception {
+        proto(
+                "package shop; message Placed { int64 cents = 1; } message Cancelled { string id = 1; }");
+        put("{'cents':100}");
+
+        assertThat(lines("SELECT _type FROM t")).containsExactly("['shop.Placed']");
+    }
+
+    @Test
     void protobufMessagesWithTheSameFieldsStayDistinct() throws Exception {
         proto(
                 "package shop; message Placed { string id = 1; int64 cents = 2; Part part = 3; }"

@@ -110,12 +110,15 @@ final class Shape {
             case Union union -> {
                 if (union.branches().values().stream().filter(Struct.class::isInstance).count()
                         > 1) {
-                    fields().computeIfAbsent(TypedValue.BRANCH_FIELD, _ -> child())
-                            .declare(ValueType.TEXT);
+                    declareBranchField();
                 }
                 union.branches().values().forEach(this::declare);
             }
         }
+    }
+
+    void declareBranchField() {
+        fields().computeIfAbsent(TypedValue.BRANCH_FIELD, _ -> child()).declare(ValueType.TEXT);
     }
 
     void add(TypedValue stored) {

@@ -32,6 +32,18 @@ record TopicSample(
                 newest instanceof Union file && file.isMessages()
                         ? usedMessages(file, records, types)
                         : newest);
+        // A message may have a subject of its own, or be older than the sample.
+        long messages =
+                records.stream()
+                        .map(record -> types.parse(record.valueType()))
+                        .filter(type -> type instanceof Struct struct && struct.isMessage())
+                        .map(type -> ((Struct) type).name())
+                        .distinct()
+                        .count();
+        boolean mayBeMixed = messages > 1 && newest.equals(ValueType.ANY);
+        if (mayBeMixed || messages > 0 && row.field(TypedValue.BRANCH_FIELD).isNamed()) {
+            shape.declareBranchField();
+        }
         boolean isJson = shape.fields != null || shape.items != null || shape.mapValues != null;
         boolean isText = false;
         for (TopicRecord record : records) {

@@ -1,5 +1,6 @@
 package io.taffrail.schema;
 
+import io.taffrail.schema.Reference.Pin;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,7 @@ final class LatestReferences {
 
     static boolean hasAny(RegisteredSchema schema) {
         return schema.references().stream()
-                .anyMatch(each -> each.isStoredAsLatest() || !each.isPinned());
+                .anyMatch(each -> each.pin() == Pin.INFERRED || !each.isPinned());
     }
 
     /** A schema that is read from the log, as it is added to the image. */
@@ -59,7 +60,7 @@ final class LatestReferences {
         return user.with(
                 user.references().stream()
                         .map(each ->
-                                each.isStoredAsLatest() ? repin(image, user, each, moved) : each)
+                                each.pin() == Pin.INFERRED ? repin(image, user, each, moved) : each)
                         .toList());
     }
 
@@ -69,19 +70,35 @@ final class LatestReferences {
             Reference reference,
             @Nullable RegisteredSchema moved) {
         String subject = reference.subjectFrom(user.subject());
+        RegisteredSchema pinned = image.versions(subject).get(reference.version());
         // Earlier releases did not protect the version from a permanent delete.
-        if (!image.versions(subject).containsKey(reference.version())) {
+        if (pinned == null) {
             return pin(image, user, reference, false);
         }
         return moved != null
                         && moved.subject().equals(subject)
                         && moved.id() < user.id()
-                        && moved.version() > reference.version()
+                        && (moved.version() > pinned.version() || pinned.id() > user.id())
                 ? withVersion(reference, moved.version())
                 : reference;
     }
 
+    /** The schema with its inferred versions as they are to be stored. */
+    static RegisteredSchema recorded(RegisteredSchema schema) {
+        return schema.with(
+                schema.references().stream()
+                        .map(each ->
+                                each.pin() == Pin.INFERRED && each.isPinned()
+                                        ? new Reference(
+                                                each.name(),
+                                                each.subject(),
+                                                each.version(),
+                                                Pin.RECORDED)
+                                        : each)
+                        .toList());
+    }
+
     private static Reference withVersion(Reference reference, int version) {
-        return new Reference(reference.name(), reference.subject(), version, true);
+        return new Reference(reference.name(), reference.subject(), version, Pin.INFERRED);
     }
 }

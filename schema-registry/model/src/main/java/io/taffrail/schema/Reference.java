@@ -7,12 +7,22 @@ package io.taffrail.schema;
  *     Schema
  * @param subject under which it is registered
  * @param version of that subject; -1 in a request for the latest
- * @param isStoredAsLatest whether the stored reference has -1, and the image has pinned the version
+ * @param pin how the version is known
  */
-public record Reference(String name, String subject, int version, boolean isStoredAsLatest) {
+public record Reference(String name, String subject, int version, Pin pin) {
+
+    /** Earlier releases stored the version -1, which stays because it is part of the GUID. */
+    public enum Pin {
+        /** It is stored as the version. */
+        NONE,
+        /** From the order of the log, which compaction can change. */
+        INFERRED,
+        /** It is stored beside the -1. */
+        RECORDED
+    }
 
     public Reference(String name, String subject, int version) {
-        this(name, subject, version, false);
+        this(name, subject, version, Pin.NONE);
     }
 
     public boolean isPinned() {
@@ -21,7 +31,7 @@ public record Reference(String name, String subject, int version, boolean isStor
 
     /** The version that is stored, and that is part of the GUID. */
     int storedVersion() {
-        return isStoredAsLatest ? -1 : version;
+        return pin == Pin.NONE ? version : -1;
     }
 
     /** The full name of its subject, in a schema of that subject. */

@@ -287,6 +287,15 @@ public final class RegistryImage {
                 .toList();
     }
 
+    /** The versions to write again, so that compaction cannot change what they refer to. */
+    public List<RegisteredSchema> withPinsToRecord() {
+        return usersOfLatest.stream()
+                .flatMap(subject -> versions(subject).values().stream())
+                .filter(each -> !LatestReferences.recorded(each).equals(each))
+                .map(LatestReferences::recorded)
+                .toList();
+    }
+
     /** The subject that a name stands for: its alias, or else itself. */
     public String resolve(String subject) {
         SubjectConfig config = configs.get(subject);

@@ -11,6 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class SchemaJson {
 
     private static final long UNKNOWN = -1;
+    private static final String PINNED = "pinnedVersion";
 
     private SchemaJson() {}
 
@@ -28,11 +29,15 @@ final class SchemaJson {
         if (!schema.references().isEmpty()) {
             ArrayNode references = value.putArray("references");
             for (Reference reference : schema.references()) {
-                references
-                        .addObject()
-                        .put("name", reference.name())
-                        .put("subject", reference.subject())
-                        .put("version", reference.storedVersion());
+                ObjectNode each =
+                        references
+                                .addObject()
+                                .put("name", reference.name())
+                                .put("subject", reference.subject())
+                                .put("version", reference.storedVersion());
+                if (reference.pin() == Reference.Pin.RECORDED) {
+                    each.put(PINNED, reference.version());
+                }
             }
         }
         put(value, "metadata", schema.metadata());
@@ -59,11 +64,13 @@ final class SchemaJson {
         }
         List<Reference> references = new ArrayList<>();
         for (JsonNode each : value.path("references")) {
+            boolean isRecorded = each.has(PINNED);
             references.add(
                     new Reference(
                             each.path("name").asString(""),
                             each.path("subject").asString(""),
-                            each.path("version").asInt(-1)));
+                            each.path(isRecorded ? PINNED : "version").asInt(-1),
+                            isRecorded ? Reference.Pin.RECORDED : Reference.Pin.NONE));
         }
         return new RegisteredSchema(
                 subject,

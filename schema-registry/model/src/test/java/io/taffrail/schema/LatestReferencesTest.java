@@ -63,6 +63,33 @@ class LatestReferencesTest {
         assertThat(pinned()).isEqualTo(3);
     }
 
+    @Test
+    void aSoftDeletedReferenceThatMovedBehindItsSuccessorKeepsItsVersion() throws Exception {
+        payment(2, false);
+        money(2, 3, false);
+        money(1, 1, true);
+
+        assertThat(pinned()).isEqualTo(1);
+    }
+
+    @Test
+    void aRecordedVersionDoesNotDependOnTheOrderOfTheLog() throws Exception {
+        money(1, 1, false);
+        money(2, 2, true);
+        payment(3, false);
+        var guid = payment().content().guid();
+        EntryCodec.Stored deleted =
+                EntryCodec.write(new SchemaWritten(image.withPinsToRecord().getFirst().deleted(1)));
+
+        image = RegistryImage.EMPTY.evolve(EntryCodec.read(deleted.key(), deleted.value()));
+        money(2, 2, true);
+        money(1, 1, false);
+
+        assertThat(pinned()).isEqualTo(1);
+        assertThat(payment().content().guid()).isEqualTo(guid);
+        assertThat(image.withPinsToRecord()).isEmpty();
+    }
+
     private RegisteredSchema payment() {
         return image.versions("payment").get(1);
     }

@@ -18,6 +18,11 @@ public interface Access {
         return isUnlimited();
     }
 
+    /** Whether an ACL denies it, which the absence of a permission does not. */
+    default boolean isDenied(Operation operation, ResourceKind kind, String name) {
+        return false;
+    }
+
     /** Whether the caller has, or can grant itself, every permission of that user. */
     default boolean covers(String user) {
         return isUnlimited();

@@ -100,6 +100,11 @@ public final class AccessRules {
         }
 
         @Override
+        public boolean isDenied(Operation operation, ResourceKind kind, String name) {
+            return verdict(caller, operation, kind, name).reason() == Verdict.Reason.DENIED;
+        }
+
+        @Override
         public boolean isGranted(Operation operation, ResourceKind kind, String name) {
             return verdict(caller, operation, kind, name).reason() == Verdict.Reason.ALLOWED;
         }

@@ -48,6 +48,11 @@ public final class PresentAccess implements Access {
     }
 
     @Override
+    public boolean isDenied(Operation operation, ResourceKind kind, String name) {
+        return now().isDenied(operation, kind, name);
+    }
+
+    @Override
     public boolean isGranted(Operation operation, ResourceKind kind, String name) {
         return now().isGranted(operation, kind, name);
     }

@@ -48,6 +48,11 @@ public final class RememberedAccess implements Access {
     }
 
     @Override
+    public boolean isDenied(Operation operation, ResourceKind kind, String name) {
+        return rules.isDenied(operation, kind, name);
+    }
+
+    @Override
     public boolean isGranted(Operation operation, ResourceKind kind, String name) {
         return rules.isGranted(operation, kind, name);
     }

@@ -85,6 +85,9 @@ public record RulesLevels(short min, short max) {
     /** From this level on, the owner of idempotency keys can use spare transactional ids. */
     public static final short SPARE_KEY_IDS = 7;
 
+    /** Stored schema references to the latest version have their pinned version beside them. */
+    public static final short PINNED_REFERENCES = 7;
+
     public boolean include(short level) {
         return level >= min && level <= max;
     }

@@ -66,6 +66,11 @@ record UserLimits(boolean areNodesKnown, boolean isOfControllers, Set<Principal>
         }
 
         @Override
+        public boolean isDenied(Operation operation, ResourceKind kind, String name) {
+            return rules.isDenied(operation, kind, name);
+        }
+
+        @Override
         public boolean isGranted(Operation operation, ResourceKind kind, String name) {
             return rules.isGranted(operation, kind, name);
         }

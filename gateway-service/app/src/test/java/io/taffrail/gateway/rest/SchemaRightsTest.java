@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.SecuredGateway;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
+import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.Operation;
+import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.ResourceKind;
+import io.taffrail.kernel.access.ResourcePattern;
 import io.taffrail.kernel.config.SchemaConfigs;
 import io.taffrail.kernel.metadata.ConfigResource;
+import io.taffrail.kernel.metadata.MetadataEvent.AclAdded;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
@@ -129,6 +133,30 @@ class SchemaRightsTest {
         assertThat(asClerk("POST", path, record("shop.Paid", "a"))).contains("\"version\":1");
         assertThat(asClerk("POST", path, record("shop.Paid", "a"))).contains("\"version\":1");
         assertThat(asClerk("POST", path, record("shop.Paid", "b"))).contains("\"error_code\":403");
+    }
+
+    @Test
+    void aTopicCoversNeitherADeniedSubjectNorTheSettingsOfOneWithoutVersions() throws Exception {
+        secured.allow("clerk", Operation.ALL, ResourceKind.TOPIC, "carts");
+        register("carts-shop.Secret", record("shop.Secret", "a"));
+        assertThat(asClerk("GET", "/subjects/carts-shop.Secret/versions", "")).isEqualTo("[1]");
+
+        var secret = ResourcePattern.literal(ResourceKind.TOPIC, "carts-shop.Secret");
+        secured.gateway()
+                .cluster()
+                .apply(
+                        new AclAdded(
+                                new Acl(
+                                        secret,
+                                        Principal.user("clerk"),
+                                        "*",
+                                        Operation.ALL,
+                                        false)));
+
+        assertThat(asClerk("DELETE", "/subjects/carts-shop.Secret", ""))
+                .contains("\"error_code\":403");
+        assertThat(asClerk("PUT", "/config/carts-eu", "{'alias':'carts-value'}"))
+                .contains("\"error_code\":403");
     }
 
     @Test

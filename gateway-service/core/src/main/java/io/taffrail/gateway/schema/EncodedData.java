@@ -5,6 +5,7 @@ import io.taffrail.schema.RecordId;
 import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.format.GivenData.Notation;
 import io.taffrail.schema.format.Misfit;
+import io.taffrail.schema.format.RecordCodec;
 import io.taffrail.schema.format.RecordCodec.Unions;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -66,7 +67,12 @@ public record EncodedData(KnownSchemas schemas, SchemaNeed need, String subject)
         }
         if (isDecoded) {
             try {
-                schema.schema().codec().decode(data, from, data.length, Unions.PLAIN);
+                RecordCodec codec = schema.schema().codec();
+                if (need == SchemaNeed.NONE) {
+                    codec.decode(data, from, data.length, Unions.PLAIN);
+                } else {
+                    codec.validate(data, from, data.length);
+                }
             } catch (Misfit e) {
                 throw DataEncoder.misfit(id, e);
             }

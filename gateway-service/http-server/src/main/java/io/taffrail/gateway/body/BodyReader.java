@@ -121,7 +121,19 @@ public final class BodyReader {
 
     /** The same of a body whose first bytes were already read. */
     public Body readControl(Incoming incoming) throws IOException, InterruptedException {
-        try (HeldBytes body = hold(incoming, true)) {
+        return control(hold(incoming, true));
+    }
+
+    /** The same in its own charset, for a request that may be forwarded. */
+    public Body readRawControl(HttpServletRequest request)
+            throws IOException, InterruptedException {
+        return isSmall(request)
+                ? read(request)
+                : authorized(request, control(hold(Incoming.of(request), false)), Body::close);
+    }
+
+    private Body control(HeldBytes body) throws IOException, InterruptedException {
+        try (body) {
             long values = countValues(body);
             if (values > valuesMax) {
                 throw new ProblemException(

@@ -6,10 +6,13 @@ import io.taffrail.gateway.link.ConditionalWriter;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.schema.RegisteredSchema;
+import io.taffrail.schema.RegistryEntry;
+import io.taffrail.schema.RegistryEntry.SchemaWritten;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.rules.Change;
 import io.taffrail.schema.rules.Refusal;
@@ -48,6 +51,7 @@ public final class Registry implements AutoCloseable {
 
     private boolean isKnown;
     private boolean isCreating;
+    private boolean isRecordingPins;
 
     /**
      * @param marks gives bytes that no other write of any gateway has
@@ -77,6 +81,7 @@ public final class Registry implements AutoCloseable {
         TopicImage found = cluster.topic(RegistryTopic.NAME);
         UUID id = found == null ? null : found.id();
         if (isKnown && Objects.equals(id, topicId)) {
+            recordPins();
             return;
         }
         isKnown = true;
@@ -86,8 +91,40 @@ public final class Registry implements AutoCloseable {
         } else {
             log.begin();
         }
-        current.whenCurrent(() -> isRead = true);
+        current.whenCurrent(() -> {
+            isRead = true;
+            recordPins();
+        });
         writes.goOn();
+    }
+
+    /** Writes one version at a time, so that no batch is too large. On the loop. */
+    private void recordPins() {
+        if (isRecordingPins
+                || !isRead
+                || metadata.image().featureLevel(RulesLevels.FEATURE)
+                        < RulesLevels.PINNED_REFERENCES
+                || image.withPinsToRecord().isEmpty()) {
+            return;
+        }
+        isRecordingPins = true;
+        var outcome = new CompletableFuture<Outcome<Boolean>>();
+        outcome.thenAccept(result ->
+                loop.execute(() -> {
+                    isRecordingPins = false;
+                    if (result instanceof Outcome.Done<Boolean>) {
+                        recordPins();
+                    }
+                }));
+        Change<Boolean> first =
+                (latest, _) ->
+                        new Change.Decision<>(
+                                latest.withPinsToRecord().stream()
+                                        .limit(1)
+                                        .<RegistryEntry>map(SchemaWritten::new)
+                                        .toList(),
+                                true);
+        writes.submit(new PendingChange<>(first, outcome));
     }
 
     /** What is registered, as far as this gateway has read. */

@@ -203,7 +203,9 @@ public final class RegistrySchemas implements KnownSchemas {
                                 use.isKey(),
                                 alias,
                                 name -> RecordName.isOf(each, name));
-                if (closest == null || affinity.compareTo(best) > 0) {
+                if (closest == null
+                        || affinity.compareTo(best) > 0
+                        || each.subject().equals(alias)) {
                     closest = each;
                     best = affinity;
                 }

@@ -27,7 +27,8 @@ final class SubjectTopics {
      * subject's schemas must describe a record with the name.
      *
      * @param mayBeShared whether to include the topics that are configured with RecordNameStrategy.
-     *     They share the subject, so none of them may give it another version
+     *     They share the subject, so none of them may give it another version. False for an
+     *     operation that needs an existing version as proof
      * @param added the result of a registration, or null
      */
     static List<String> of(
@@ -42,6 +43,7 @@ final class SubjectTopics {
         Collection<RegisteredSchema> versions = image.versions(subject).values();
         boolean isOfRecord =
                 TopicSubjects.topicOf(subject).equals(name)
+                        && (mayBeShared || !versions.isEmpty())
                         && Stream.concat(versions.stream(), Stream.ofNullable(added))
                                 .allMatch(each -> RecordName.isOf(each, record));
         if (isOfRecord && dash > 0) {

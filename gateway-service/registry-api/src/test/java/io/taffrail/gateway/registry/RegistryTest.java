@@ -2,18 +2,25 @@ package io.taffrail.gateway.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
+import io.taffrail.kernel.metadata.RulesLevels;
+import io.taffrail.schema.Reference;
 import io.taffrail.schema.RegisteredSchema;
+import io.taffrail.schema.RegistryEntry.SchemaWritten;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.Subject;
 import io.taffrail.schema.SubjectConfig;
+import io.taffrail.schema.rules.Change;
 import io.taffrail.schema.rules.Deletions;
 import io.taffrail.schema.rules.Refusal;
 import io.taffrail.schema.rules.Registration;
+import io.taffrail.schema.rules.SchemaLookup;
 import io.taffrail.schema.rules.SchemaRequest;
 import io.taffrail.schema.rules.SettingChanges;
 import java.util.ArrayList;
@@ -213,5 +220,83 @@ class RegistryTest {
                 .isInstanceOf(Answer.Given.class);
         assertThat(schemas.register("orders-value", SchemaType.AVRO, "\"long\""))
                 .isInstanceOf(Answer.Refused.class);
+    }
+
+    @Test
+    void referencesToTheLatestVersionAreRecordedOnceTheLevelAllowsIt() {
+        register(one, "money", "{\"type\":\"fixed\",\"name\":\"Money\",\"size\":1}");
+        for (String subject : List.of("a", "b")) {
+            var stored =
+                    new RegisteredSchema(
+                            subject,
+                            1,
+                            subject.charAt(0),
+                            SchemaType.AVRO,
+                            "\"Money\"",
+                            List.of(new Reference("Money", "money", -1)),
+                            null,
+                            null,
+                            false,
+                            0);
+            one.registry()
+                    .change((_, _) ->
+                            new Change.Decision<>(List.of(new SchemaWritten(stored)), true));
+        }
+        assertThat(other.registry().current().withPinsToRecord()).hasSize(2);
+
+        cluster.apply(new FeatureLevelChanged(RulesLevels.FEATURE, RulesLevels.PINNED_REFERENCES));
+
+        await().until(() -> other.registry().current().withPinsToRecord().isEmpty());
+        assertThat(other.registry().current().latest("b").references())
+                .containsExactly(new Reference("Money", "money", 1, Reference.Pin.RECORDED));
+    }
+
+    @Test
+    void recordsOfAnAliasAreReadWithTheIdsOfItsContext() {
+        register(one, ":.dev:orders-value", "\"long\"");
+        register(one, "other", "\"string\"");
+        RegisteredSchema target = register(one, ":.prod:orders-value", "\"int\"");
+        var alias = new SubjectConfig(null, null, target.subject(), Map.of());
+        one.registry().change(SettingChanges.config("orders-value", alias));
+
+        assertThat(
+                        new RegistrySchemas(one.registry(), one.parsing())
+                                .inTopic("orders", false, target.id())
+                                .schema()
+                                .schema()
+                                .text())
+                .isEqualTo("\"int\"");
+        assertThatThrownBy(() -> one.registry().change(SettingChanges.config("other", alias)))
+                .hasMessageContaining("another context");
+    }
+
+    @Test
+    void anAvroSchemaWithItsReferencesInlinedIsTheSameVersion() {
+        String money = "{\"type\":\"fixed\",\"name\":\"Money\",\"size\":1}";
+        String list = "{\"type\":\"array\",\"items\":%s}";
+        register(one, "money", money);
+        var request =
+                new SchemaRequest(
+                        list.formatted("\"Money\""),
+                        SchemaType.AVRO,
+                        List.of(new Reference("Money", "money", 1)),
+                        null,
+                        null,
+                        null,
+                        null);
+        Subject subject = Subject.parse("sums");
+        RegisteredSchema stored =
+                one.registry().change(new Registration(one.parsing(), subject, request, false));
+
+        assertThat(register(one, "sums", list.formatted(money))).isEqualTo(stored);
+        assertThat(
+                        new SchemaLookup(one.parsing())
+                                .find(
+                                        one.registry().current(),
+                                        subject,
+                                        SchemaRequest.of(SchemaType.AVRO, list.formatted(money)),
+                                        false,
+                                        false))
+                .isEqualTo(stored);
     }
 }

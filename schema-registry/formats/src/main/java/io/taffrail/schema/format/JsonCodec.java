@@ -78,6 +78,11 @@ final class JsonCodec implements RecordCodec {
         return bytes.toByteArray();
     }
 
+    @Override
+    public void validate(byte[] record, int from, int to) throws Misfit {
+        encode(record, from, to, 0);
+    }
+
     private void validate(JsonNode record, int bytes) throws Misfit {
         if (record.isMissingNode()) {
             throw new Misfit("", "JSON that matches the schema", "missing");

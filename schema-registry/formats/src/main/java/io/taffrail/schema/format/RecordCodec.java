@@ -37,6 +37,11 @@ public interface RecordCodec {
     /** The record as JSON on one line. */
     byte[] decode(byte[] record, int from, int to, Unions unions) throws Misfit;
 
+    /** Checks an encoded record against the schema. */
+    default void validate(byte[] record, int from, int to) throws Misfit {
+        decode(record, from, to, Unions.PLAIN);
+    }
+
     /** About the most that {@link #decode} returns for a record of that size. */
     long jsonBytesMax(int recordBytes);
 

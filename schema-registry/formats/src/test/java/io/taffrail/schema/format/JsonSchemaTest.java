@@ -46,6 +46,16 @@ class JsonSchemaTest {
     }
 
     @Test
+    void anEncodedRecordIsValidatedButStillDecoded() throws Exception {
+        RecordCodec codec =
+                SchemaParser.parse(SchemaSource.of(SchemaType.JSON, "{\"maximum\":10}")).codec();
+        byte[] record = {'9', '0'};
+
+        assertThatThrownBy(() -> codec.validate(record, 0, 2)).hasMessageContaining("10");
+        assertThat(codec.decode(record, 0, 2, RecordCodec.Unions.PLAIN)).isEqualTo(record);
+    }
+
+    @Test
     void theTextIsMinimizedAndKeepsItsOrder() throws InvalidSchema {
         ParsedSchema schema =
                 parse("{ \"type\": \"number\",\n \"maximum\": 1.50, \"minimum\": 1e0 }");

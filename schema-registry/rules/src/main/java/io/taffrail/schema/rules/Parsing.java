@@ -4,6 +4,7 @@ import io.taffrail.schema.Reference;
 import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.RegistryImage;
 import io.taffrail.schema.SchemaContent;
+import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.Subject;
 import io.taffrail.schema.format.InvalidSchema;
 import io.taffrail.schema.format.ParsedSchema;
@@ -40,6 +41,26 @@ public final class Parsing {
     /** A schema that is registered. */
     public ParsedSchema parse(RegistryImage image, RegisteredSchema schema) {
         return parseRegistered(image, Subject.parse(schema.subject()).context(), schema.content());
+    }
+
+    /**
+     * Whether it is the same definition. Avro's serializers send theirs with the references
+     * inlined.
+     */
+    boolean hasDefinition(RegistryImage image, RegisteredSchema schema, SchemaContent sent) {
+        boolean mayBeInlined =
+                sent.type() == SchemaType.AVRO
+                        && schema.type() == SchemaType.AVRO
+                        && sent.references().isEmpty()
+                        && !schema.references().isEmpty();
+        try {
+            return mayBeInlined
+                    ? sent.text().equals(parse(image, schema).formatted("resolved"))
+                    : schema.content().hasDefinitionOf(sent);
+        } catch (Refusal _) {
+            // An earlier release may have removed a reference.
+            return false;
+        }
     }
 
     /** A schema that may be registered, and is not about to be. */

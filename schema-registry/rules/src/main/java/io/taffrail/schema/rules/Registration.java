@@ -64,7 +64,10 @@ public final class Registration implements Change<RegisteredSchema> {
                 image.versions(name).values().stream().filter(each -> !each.isDeleted()).toList();
         List<RegisteredSchema> same =
                 live.reversed().stream()
-                        .filter(each -> each.content().hasDefinitionOf(definition))
+                        .filter(each ->
+                                mode == Mode.IMPORT
+                                        ? each.content().hasDefinitionOf(definition)
+                                        : parsing.hasDefinition(image, each, definition))
                         .toList();
         DataContract contract =
                 mode == Mode.IMPORT ? wanted.contract() : wanted.contract().inherit(latest, config);

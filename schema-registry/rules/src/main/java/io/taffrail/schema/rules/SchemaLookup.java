@@ -58,7 +58,8 @@ public final class SchemaLookup {
         return image.versions(name).values().stream()
                 .filter(each -> isDeletedToo || !each.isDeleted())
                 .filter(each ->
-                        each.content().hasDefinitionOf(wanted) && request.contract().matches(each))
+                        parsing.hasDefinition(image, each, wanted)
+                                && request.contract().matches(each))
                 .reduce((_, later) -> later)
                 .orElseThrow(Refusal::unknownSchema);
     }

@@ -53,6 +53,9 @@ public final class StableIds {
                         && !after.resolve(subject).equals(before.resolve(subject))) {
                     requireNoUsers(before, subject);
                 }
+                if (subject != null) {
+                    requireOneContext(before, subject, after.resolve(subject));
+                }
             }
             case SubjectCleared _ ->
                     throw new IllegalArgumentException(
@@ -93,6 +96,17 @@ public final class StableIds {
                                 .toList();
         if (!users.isEmpty()) {
             throw Refusal.referenced(subject, version, users, true);
+        }
+    }
+
+    /** Each context has its own ids, so the records of a topic cannot use those of two. */
+    private static void requireOneContext(RegistryImage image, String subject, String target) {
+        String used = image.resolve(subject);
+        boolean isMoved = !Subject.parse(used).context().equals(Subject.parse(target).context());
+        if (isMoved && !target.equals(subject) && !image.versions(used).isEmpty()) {
+            throw Refusal.notPermitted(
+                    "Subject %s cannot stand for %s, because the ids of %s would have another meaning in another context: delete its versions permanently first"
+                            .formatted(subject, target, used));
         }
     }
 

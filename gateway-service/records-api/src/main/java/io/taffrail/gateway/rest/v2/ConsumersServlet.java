@@ -93,7 +93,7 @@ public final class ConsumersServlet extends RouteServlet {
     private Handler forwarding(BodyHandler<RouteMatch> local) {
         return translating((call, path) -> {
             String name = path.get("instance");
-            try (Body body = bodies.readControl(call.request())) {
+            try (Body body = bodies.readRawControl(call.request())) {
                 if (consumers.has(path.group(), name)
                         || !peers.pass(call, body.bytes(), path.group(), name)) {
                     local.handle(call, path, body.bytes());
@@ -121,7 +121,7 @@ public final class ConsumersServlet extends RouteServlet {
 
     private void create(HttpCall call, String group) throws IOException, InterruptedException {
         ConsumerSettings settings;
-        try (Body body = bodies.readControl(call.request())) {
+        try (Body body = bodies.readRawControl(call.request())) {
             settings = ConsumerBody.read(call, body.bytes(), ConsumerSettings.class);
         }
         String name = settings.instanceName();

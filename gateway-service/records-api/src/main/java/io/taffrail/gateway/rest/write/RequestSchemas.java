@@ -194,7 +194,9 @@ public final class RequestSchemas {
         String owner = TopicSubjects.topicOf(subject);
         Rejected objection =
                 owner.equals(topic) ? null : caller.objection(operation, ResourceKind.TOPIC, owner);
-        if (objection != null && !schemas.belongsTo(topic, subject, added)) {
+        if (objection != null
+                && (caller.now().isDenied(operation, ResourceKind.TOPIC, owner)
+                        || !schemas.belongsTo(topic, subject, added))) {
             throw new ProblemException(Problem.of(objection));
         }
     }

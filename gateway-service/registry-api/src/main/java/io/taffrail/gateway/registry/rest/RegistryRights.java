@@ -71,13 +71,15 @@ final class RegistryRights {
             String subject,
             Supplier<@Nullable RegisteredSchema> added) {
         CallerAccess caller = request.call().caller();
-        Rejected objection =
-                caller.objection(operation, ResourceKind.TOPIC, TopicSubjects.topicOf(subject));
+        String own = TopicSubjects.topicOf(subject);
+        Rejected objection = caller.objection(operation, ResourceKind.TOPIC, own);
+        if (objection == null || caller.now().isDenied(operation, ResourceKind.TOPIC, own)) {
+            return objection;
+        }
         boolean mayBeShared = operation == Operation.DESCRIBE || operation == Operation.WRITE;
-        return objection == null
-                        || request.registry().topicsOf(subject, mayBeShared, added.get()).stream()
-                                .anyMatch(topic ->
-                                        caller.now().allows(operation, ResourceKind.TOPIC, topic))
+        return request.registry().topicsOf(subject, mayBeShared, added.get()).stream()
+                        .anyMatch(
+                                topic -> caller.now().allows(operation, ResourceKind.TOPIC, topic))
                 ? null
                 : objection;
     }
