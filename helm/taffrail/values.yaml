@@ -174,7 +174,7 @@ ingress:
 # Restricts which pods can connect. Without security.enabled, nothing else restricts access.
 networkPolicy:
   enabled: false
-  # NetworkPolicyPeers that may connect to the Kafka and HTTP ports of brokers and gateways; defaults to all pods in the namespace. An empty list allows none.
+  # NetworkPolicyPeers that may connect to the Kafka and HTTP ports of brokers and gateways; defaults to all pods in the namespace. An empty list allows none. The port of external.enabled stays open to all sources.
   clients:
     - podSelector: {}
   # NetworkPolicyPeers that may read the metrics of all pods.

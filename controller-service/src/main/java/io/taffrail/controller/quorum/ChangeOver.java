@@ -20,10 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes other controllers both encrypted and in plain text, while a cluster changes over: they are
- * restarted one after the other, and each must understand all. During the transition a controller
- * speaks in plain text, which everybody understands. From the restart after it on it encrypts, and
- * still listens to those that are not restarted yet; a file beside the log remembers that it must.
+ * Decides when a controller with a certificate also accepts plaintext, which controllers send
+ * during a security transition. It does so during its own transition, while it receives {@link
+ * TransitionNotices}, and after its transition until no peer needs it. A file beside the log
+ * records the last of these.
  */
 final class ChangeOver implements GrpcServices.Customizer {
 
@@ -32,11 +32,14 @@ final class ChangeOver implements GrpcServices.Customizer {
     /** No operator needs longer from one controller to the next. */
     private static final Duration QUIET = Duration.ofMinutes(10);
 
+    private static final Duration NOTICE_VALIDITY = Duration.ofMinutes(1);
+
     private final SslContext encrypting;
     private final Duration quiet;
     private final AtomicInteger plain = new AtomicInteger();
     private volatile long lastPlainNs = System.nanoTime();
     private volatile boolean isOver;
+    private volatile long noticeEndNs = System.nanoTime();
 
     /**
      * @param quiet after how long without plain text no controller is expected to speak it
@@ -57,18 +60,17 @@ final class ChangeOver implements GrpcServices.Customizer {
         if (keys.isTransition()) {
             Files.writeString(marker, "");
         }
-        if (Files.exists(marker)) {
-            var both = new ChangeOver(keys, QUIET);
-            if (!keys.isTransition()) {
-                LOG.info(
-                        "controller {} still accepts plaintext connections from other controllers, until there has"
-                                + " been none for {} minutes",
-                        config.nodeId(),
-                        QUIET.toMinutes());
-                both.endWhenQuiet(marker);
-            }
-            GrpcConfigKeys.Server.setServicesCustomizer(parameters, both);
+        var both = new ChangeOver(keys, QUIET);
+        both.isOver = !Files.exists(marker);
+        if (!both.isOver && !keys.isTransition()) {
+            LOG.info(
+                    "controller {} still accepts plaintext connections from other controllers, until there has"
+                            + " been none for {} minutes",
+                    config.nodeId(),
+                    QUIET.toMinutes());
+            both.endWhenQuiet(marker);
         }
+        GrpcConfigKeys.Server.setServicesCustomizer(parameters, both);
         return parameters;
     }
 
@@ -103,11 +105,15 @@ final class ChangeOver implements GrpcServices.Customizer {
             NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
         // For gRPC itself all is plain text: what is encrypted is decrypted before.
         return builder.sslContext(null)
-                .channelFactory(() -> new EitherKindListener(encrypting, this::takesPlain));
+                .channelFactory(() -> new EitherKindListener(encrypting, this::takesPlain, this::onNotice));
+    }
+
+    private void onNotice() {
+        noticeEndNs = System.nanoTime() + NOTICE_VALIDITY.toNanos();
     }
 
     private boolean takesPlain(Channel channel) {
-        if (isOver) {
+        if (isOver && System.nanoTime() - noticeEndNs >= 0) {
             return false;
         }
         plain.incrementAndGet();

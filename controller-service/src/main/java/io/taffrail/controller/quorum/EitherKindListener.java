@@ -24,11 +24,14 @@ final class EitherKindListener extends NioServerSocketChannel {
 
     private final SslContext encrypting;
     private final Predicate<Channel> takesPlain;
+    private final Runnable onNotice;
 
     /**
      * @param takesPlain whether a connection in plain text may stay
+     * @param onNotice for each of the {@link TransitionNotices} of an authenticated controller
      */
-    EitherKindListener(SslContext encrypting, Predicate<Channel> takesPlain) {
+    EitherKindListener(SslContext encrypting, Predicate<Channel> takesPlain, Runnable onNotice) {
+this.onNotice = onNotice;
         this.encrypting = encrypting;
         this.takesPlain = takesPlain;
     }
@@ -39,7 +42,7 @@ final class EitherKindListener extends NioServerSocketChannel {
         int count = super.doReadMessages(accepted);
         for (Object each : accepted.subList(before, accepted.size())) {
             var greeting = new Greeting();
-            ((Channel) each).pipeline().addLast(new FirstByte(greeting), greeting);
+            ((Channel) each).pipeline().addLast(new FirstByte(greeting, false), greeting);
         }
         return count;
     }
@@ -47,22 +50,31 @@ final class EitherKindListener extends NioServerSocketChannel {
     private final class FirstByte extends ByteToMessageDecoder {
 
         private final Greeting greeting;
+        private final boolean isDecrypted;
 
-        FirstByte(Greeting greeting) {
+        FirstByte(Greeting greeting, boolean isDecrypted) {
             this.greeting = greeting;
+            this.isDecrypted = isDecrypted;
         }
 
         @Override
         protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-            if (in.getByte(in.readerIndex()) == HANDSHAKE) {
+            byte first = in.getByte(in.readerIndex());
+            boolean isNotice = isDecrypted && first == TransitionNotices.NOTICE;
+            if (isNotice) {
+                onNotice.run();
+            }
+            if (!isDecrypted && first == HANDSHAKE) {
                 context.pipeline()
+                        .addAfter(context.name(), null, new FirstByte(greeting, true))
                         .addAfter(context.name(), null, encrypting.newHandler(context.alloc()));
-            } else if (!takesPlain.test(context.channel())) {
+            } else if (isNotice || (!isDecrypted && !takesPlain.test(context.channel()))) {
                 in.skipBytes(in.readableBytes());
                 context.close();
                 return;
+            } else {
+                context.pipeline().remove(greeting);
             }
-            context.pipeline().remove(greeting);
             // What was read goes on to the next handler.
             context.pipeline().remove(this);
         }

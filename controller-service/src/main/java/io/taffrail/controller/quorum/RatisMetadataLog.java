@@ -1,5 +1,8 @@
 package io.taffrail.controller.quorum;
 
+import java.util.Set;
+import java.util.HashSet;
+import io.taffrail.protocol.security.QuorumKeys;
 import io.taffrail.controller.command.CommandCodec;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Refused;
@@ -65,6 +68,7 @@ public final class RatisMetadataLog implements MetadataLog {
     private volatile @Nullable RatisVoters voters;
     private @Nullable VoterAudit audit;
     private @Nullable SilentPeers silentPeers;
+    private @Nullable TransitionNotices notices;
     private @Nullable DiskWatch diskWatch;
 
     /** The last entry that was applied before the server was suspended. */
@@ -183,12 +187,28 @@ public final class RatisMetadataLog implements MetadataLog {
             auditing.start();
             silentPeers = new SilentPeers(raft);
             silentPeers.start();
+            QuorumKeys keys = config.keys();
+            if (keys != null && keys.isTransition()) {
+                notices = new TransitionNotices(keys, () -> others(raft));
+                notices.start();
+            }
         }
         if (mustBeAdmitted) {
             var asking = new QuorumJoin(config, raft, marker);
             admission = asking;
             asking.start();
         }
+    }
+
+    private Set<QuorumConfig.Peer> others(RaftServer raft) {
+        Set<QuorumConfig.Peer> peers = new HashSet<>(config.peers());
+        try {
+            raft.getDivision(RatisNames.GROUP).getRaftConf().getAllPeers().forEach(peer -> peers.add(RatisNames.peer(peer)));
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("the quorum's members are not known yet", e);
+        }
+        peers.removeIf(peer -> peer.id() == config.nodeId());
+        return peers;
     }
 
     private Parameters parameters() throws IOException {
@@ -362,6 +382,9 @@ public final class RatisMetadataLog implements MetadataLog {
         QuorumJoin asking = admission;
         if (asking != null) {
             asking.close();
+        }
+        if (notices != null) {
+            notices.close();
         }
         if (silentPeers != null) {
             silentPeers.close();

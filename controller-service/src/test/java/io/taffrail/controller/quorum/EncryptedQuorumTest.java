@@ -84,6 +84,24 @@ class EncryptedQuorumTest {
     }
 
     @Test
+    void controllersUnderstandEachOtherAfterEachRestartThatTurnsEncryptionOff() throws Exception {
+        try (var controllers = new ThreeControllers(directory, 1_000)) {
+            controllers.encryptBy(keys(false));
+            controllers.startAll().foundWithABroker();
+            for (boolean isTransition : new boolean[] {true, false}) {
+                controllers.encryptBy(isTransition ? keys(true) : null);
+                for (int id = 1; id <= 3; id++) {
+                    controllers.stop(id);
+                    controllers.start(id);
+                    String topic = "made-after-%s-%d".formatted(isTransition, id);
+                    controllers.createTopic(topic);
+                    controllers.awaitTopicOn(id, topic);
+                }
+            }
+        }
+    }
+
+    @Test
     void aControllerInPlainTextIsNotAnswered() throws Exception {
         QuorumKeys keys = keys(false);
         try (var controllers = new ThreeControllers(directory, 1_000)) {

@@ -1,5 +1,8 @@
 package io.taffrail.kernel.config;
 
+import java.util.Collection;
+import java.util.stream.Stream;
+import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.List;
 import java.util.Map;
@@ -17,18 +20,29 @@ public final class Protections {
     private Protections() {}
 
     /**
-     * The protections that a starting node lacks although all registered nodes have them. One that
-     * only some have is still being rolled out.
+     * The protections that a starting node lacks although all registered nodes have them, or all
+     * running ones. One that only some running nodes have is still being rolled out.
      */
     public static List<String> missing(MetadataImage image, List<String> enabled) {
-        List<Set<String>> declared =
-                image.nodes().stream()
-                        .map(node -> in(image.configs(ClusterSettings.declaredBy(node.id()))))
-                        .toList();
-        return List.of(AUTHENTICATION, AUTHORIZATION).stream()
-                .filter(name -> !enabled.contains(name) && !declared.isEmpty())
-                .filter(name -> declared.stream().allMatch(each -> each.contains(name)))
+        List<NodeImage> running = image.nodes().stream().filter(node -> !node.fenced()).toList();
+        return Stream.of(AUTHENTICATION, AUTHORIZATION)
+                .filter(name -> !enabled.contains(name))
+                .filter(name -> allHave(image, image.nodes(), name) || allHave(image, running, name))
                 .toList();
+    }
+
+    /** The same for a node that may have had more protections at its last registration. */
+    public static List<String> missing(MetadataImage image, int nodeId, List<String> enabled) {
+        Set<String> before = in(image.configs(ClusterSettings.declaredBy(nodeId)));
+        List<String> ofCluster = missing(image, enabled);
+        return Stream.of(AUTHENTICATION, AUTHORIZATION)
+                .filter(name -> ofCluster.contains(name) || (before.contains(name) && !enabled.contains(name)))
+                .toList();
+    }
+
+    private static boolean allHave(MetadataImage image, Collection<NodeImage> nodes, String name) {
+        return !nodes.isEmpty()
+                && nodes.stream().allMatch(node -> in(image.configs(ClusterSettings.declaredBy(node.id()))).contains(name));
     }
 
     private static Set<String> in(Map<String, String> settings) {

@@ -111,7 +111,7 @@ public final class ControllerLink implements AutoCloseable {
             return;
         }
         List<String> enabled = security.protections();
-        List<String> missing = Protections.missing(image(), enabled);
+        List<String> missing = Protections.missing(image(), config.nodeId(), enabled);
         if (!missing.isEmpty()) {
             String why = Protections.describeMissing(missing);
             end(why);
