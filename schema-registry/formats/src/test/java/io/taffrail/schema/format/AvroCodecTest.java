@@ -191,7 +191,7 @@ class AvroCodecTest {
         assertThatThrownBy(() -> wide.encode(json, 0, json.length, 0, Unions.TAGGED))
                 .hasMessageContaining("without quotes")
                 .hasMessageContaining("8253722.13");
-        for (String other : List.of("\".5\"", "\"5.\"", "\"1.e1\"")) {
+        for (String other : List.of("\".5\"", "\"5.\"", "\"1.e1\"", "\"12,5\"", "\"1.5 \"")) {
             byte[] text = other.getBytes(UTF_8);
             assertThatThrownBy(() -> wide.encode(text, 0, text.length, 0, Unions.TAGGED))
                     .hasMessageContaining("without quotes");
