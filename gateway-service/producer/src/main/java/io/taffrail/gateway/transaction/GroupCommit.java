@@ -29,15 +29,18 @@ public final class GroupCommit<W extends WaitingWrite> {
      */
     private static final int SPARE_MS = 10_000;
 
+    private static final Rejected NOT_STARTED =
+            new Rejected(
+                    Rejection.REQUEST_TIMED_OUT,
+                    "this transaction was not started, because other transactions took too long: retry");
+
     private final TransactionPorts ports;
     private final CommitSteps<W> steps;
     private final List<Producer> producers;
     private final boolean isEager;
     private final WritesInLine<W> line = new WritesInLine<>();
-    private Rejected obstacle =
-            new Rejected(
-                    Rejection.REQUEST_TIMED_OUT,
-                    "this transaction was not started, because other transactions took too long: retry");
+    private final RejectingPartitions rejecting = new RejectingPartitions();
+    private Rejected obstacle = NOT_STARTED;
     private boolean isGathering;
     private boolean isWaiting;
     private boolean isAwake;
@@ -149,28 +152,24 @@ public final class GroupCommit<W extends WaitingWrite> {
         }
     }
 
-    /** Such a partition also rejects the abort marker, which would block the transactional id. */
+    /** An unavailable partition also rejects the abort marker, which would block the id. */
     private boolean isToRun(W write) {
         if (!steps.isNeeded(write)) {
             return false;
         }
-        TopicPartition missing = null;
+        long nowNs = ports.clock().nanoTime();
         for (TopicRecord record : write.write().records()) {
             TopicPartition partition = record.partition();
-            if (ports.isUnwritable().test(partition)) {
-                missing = partition;
+            Rejected why =
+                    ports.isUnwritable().test(partition)
+                            ? Trouble.ofUnwritable(partition).why()
+                            : rejecting.rejection(partition, nowNs);
+            if (why != null) {
+                steps.refused(write, why);
+                return false;
             }
         }
-        if (missing != null) {
-            steps.refused(
-                    write,
-                    new Rejected(
-                            Rejection.LEADER_NOT_AVAILABLE,
-                            "partition "
-                                    + missing
-                                    + " has no leader or too few in-sync replicas: start its brokers"));
-        }
-        return missing == null;
+        return true;
     }
 
     /**
@@ -236,6 +235,7 @@ public final class GroupCommit<W extends WaitingWrite> {
         switch (answer) {
             case Answer.Given<ProducerIdentity>(ProducerIdentity identity) -> {
                 producer.identity = identity;
+                obstacle = NOT_STARTED;
                 producer.begunNs = ports.clock().nanoTime();
                 steps.begun(() -> {
                     producer.isBusy = false;
@@ -322,6 +322,7 @@ public final class GroupCommit<W extends WaitingWrite> {
                         useNextId(producer);
                     }
                     Trouble met = Objects.requireNonNull(trouble);
+                    rejecting.onTrouble(met, ports.clock().nanoTime());
                     line.settle(group, met)
                             .forEach(write -> steps.refused(write, met.of(write.write())));
                 }

@@ -39,6 +39,7 @@ final class TransactionRun {
     private int unanswered;
     private boolean isLastSent;
     private boolean isDecided;
+    private boolean isAbandoned;
     private boolean isOver;
     private @Nullable Trouble trouble;
 
@@ -101,6 +102,7 @@ final class TransactionRun {
             sendLast();
             return;
         }
+        ports.loop().schedule(PATIENCE_MS, this::watch);
         work.partitions().forEach(part -> send(part, 0));
         work.nextOffsets()
                 .forEach((committer, offsets) ->
@@ -111,6 +113,22 @@ final class TransactionRun {
                                 patientUntilNs,
                                 _ -> onAnswered(),
                                 (why, _) -> onTrouble(new Trouble(why, null, committer))));
+    }
+
+    /** A leader that is paused or cut off never responds, but the cluster notices its absence. */
+    private void watch() {
+        if (isLastSent || isOver || unanswered == 0) {
+            return;
+        }
+        for (PartitionRecords part : work.partitions()) {
+            if (ports.isUnwritable().test(part.partition())) {
+                isAbandoned = true;
+                trouble = Trouble.ofUnwritable(part.partition());
+                abort(trouble);
+                return;
+            }
+        }
+        ports.loop().schedule(PATIENCE_MS, this::watch);
     }
 
     private void send(PartitionRecords part, int batch) {
@@ -142,7 +160,7 @@ final class TransactionRun {
 
     private void onAnswered() {
         unanswered--;
-        if (unanswered > 0) {
+        if (unanswered > 0 || isAbandoned) {
             return;
         }
         if (trouble != null) {

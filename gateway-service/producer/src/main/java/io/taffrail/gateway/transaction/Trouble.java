@@ -31,6 +31,11 @@ record Trouble(Rejected why, @Nullable TopicPartition partition, @Nullable Commi
         return new Trouble(why, null, null);
     }
 
+    static Trouble ofUnwritable(TopicPartition partition) {
+        String detail = "partition " + partition + " has no leader or too few in-sync replicas: start its brokers";
+        return new Trouble(new Rejected(Rejection.LEADER_NOT_AVAILABLE, detail), partition, null);
+    }
+
     Kind kind() {
         return kind(why.reason());
     }

@@ -1,5 +1,7 @@
 package io.taffrail.gateway.idempotency;
 
+import java.util.Set;
+import java.util.HashSet;
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.Answer;
@@ -46,6 +48,7 @@ final class Gateways implements AutoCloseable {
     final MemoryTransactions transactions =
             new MemoryTransactions(cluster, new MemoryGroups(cluster));
     final FaultyTransactions network;
+    final Set<String> unwritable = new HashSet<>();
     long retentionMs = 24 * 3_600_000;
     long keyBytesMax = 1 << 20;
     IndexSpace.Store files;
@@ -82,7 +85,7 @@ final class Gateways implements AutoCloseable {
                             time,
                             new TransactionLimits(1 << 20, 1_000, 5_000),
                             _ -> 1_000_000,
-                            _ -> false,
+                            partition -> unwritable.contains(partition.topic()),
                             _ -> {});
             shards =
                     new KeyShards(

@@ -6,6 +6,8 @@ import static io.taffrail.gateway.idempotency.Gateways.key;
 import static io.taffrail.gateway.idempotency.Gateways.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.Answer;
@@ -314,7 +316,7 @@ class IdempotentWritesTest {
         Gateways.Gateway one = gateways.start(FIRST);
         var lost = Gateways.order("a");
         var nowhere =
-                io.taffrail.gateway.transaction.AtomicWrite.of(
+AtomicWrite.of(
                         "nowhere", List.of(lost.records().getFirst().record()));
         var refused = one.writes.write(key("lost", "x"), nowhere);
 
@@ -324,6 +326,44 @@ class IdempotentWritesTest {
                 .isEqualTo(Rejection.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(gateways.cluster.endOffset(new TopicPartition(IdempotencyTopic.NAME, 0)))
                 .isNotNegative();
+    }
+
+    @Test
+    void aFullDiskIsTriedRarelyHoweverManyWritesWaitForIt() {
+        var attempts = new AtomicInteger();
+        gateways.network.intercept("bad", () -> {
+            attempts.incrementAndGet();
+            return CompletableFuture.completedFuture(Answer.refused(Rejection.KAFKA_STORAGE_ERROR, "the disk is full"));
+        });
+        Gateways.Gateway one = gateways.start(FIRST);
+
+        assertThat(refusal(gateways.outcome(writeToBad(one))).message()).contains("the disk is full");
+
+        // Three transactions in five seconds, each with its own short retries.
+        assertThat(attempts.get()).isLessThan(40);
+    }
+
+    @Test
+    void aLeaderThatNeverRespondsDelaysOthersOnlyUntilItIsFenced() {
+        gateways.allowSpares();
+        gateways.network.intercept("bad", () -> {
+            gateways.unwritable.add("bad");
+            return new CompletableFuture<>();
+        });
+        Gateways.Gateway one = gateways.start(FIRST);
+        var stuck = writeToBad(one);
+        gateways.time.runUntil(() -> !gateways.unwritable.isEmpty());
+
+        for (int i = 0; i < 20; i++) {
+            written(write(one, "k" + i, "x"));
+        }
+        assertThat(refusal(gateways.outcome(stuck)).reason()).isEqualTo(Rejection.LEADER_NOT_AVAILABLE);
+    }
+
+    private CompletableFuture<Answer<Written>> writeToBad(Gateways.Gateway gateway) {
+        gateways.cluster.addTopic("bad", 1);
+        var record = Gateways.order("a").records().getFirst().record();
+        return gateway.writes.write(key("bad", "x"), AtomicWrite.of("bad", List.of(record)));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.transaction;
 
+import java.util.HashMap;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.GroupCalls;
@@ -35,6 +36,7 @@ public final class FaultyTransactions implements Transactions {
     private final RandomGenerator random;
     private double faultiness;
     private int slownessMs;
+    private final Map<String, Supplier<CompletableFuture<Answer<Produced>>>> intercepted = new HashMap<>();
     private final Set<String> blocked = new HashSet<>();
 
     /**
@@ -57,6 +59,11 @@ public final class FaultyTransactions implements Transactions {
     /** The last transaction of this id never completes, so the id cannot be initialized. */
     public void block(String transactionalId) {
         blocked.add(transactionalId);
+    }
+
+    /** Writes to that topic get this response, which may never come. */
+    public void intercept(String topic, Supplier<CompletableFuture<Answer<Produced>>> response) {
+        intercepted.put(topic, response);
     }
 
     public void heal() {
@@ -104,6 +111,9 @@ public final class FaultyTransactions implements Transactions {
     @Override
     public CompletableFuture<Answer<Produced>> produce(
             String transactionalId, TopicPartition partition, ByteBuffer batch, int timeoutMs) {
+        if (intercepted.containsKey(partition.topic())) {
+return intercepted.get(partition.topic()).get();
+}
         return pass(() -> cluster.produce(transactionalId, partition, batch, timeoutMs));
     }
 

@@ -1,0 +1,39 @@
+package io.taffrail.gateway.transaction;
+
+import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.gateway.link.TopicPartition;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The partitions that reject writes for a reason that the metadata does not show, such as a full
+ * disk. Each attempt aborts the other writes of its transaction, so attempts become rare. Pure.
+ */
+final class RejectingPartitions {
+
+    private static final long PAUSE_NS_MIN = 250 * TransactionPorts.NS_PER_MS;
+    private static final long PAUSE_NS_MAX = 5_000 * TransactionPorts.NS_PER_MS;
+
+    private final Map<TopicPartition, Pause> pauses = new HashMap<>();
+
+    private record Pause(Rejected why, long startNs, long lengthNs) {}
+
+    void onTrouble(Trouble trouble, long nowNs) {
+        TopicPartition partition = trouble.partition();
+        if (partition == null || trouble.why().reason() != Rejection.KAFKA_STORAGE_ERROR) {
+            return;
+        }
+        pauses.values().removeIf(pause -> nowNs - pause.startNs() > 2 * PAUSE_NS_MAX);
+        Pause last = pauses.get(partition);
+        long lengthNs = last == null ? PAUSE_NS_MIN : Math.min(4 * last.lengthNs(), PAUSE_NS_MAX);
+        pauses.put(partition, new Pause(trouble.why(), nowNs, lengthNs));
+    }
+
+    /** Its last rejection, or null if a write may try it. */
+    @Nullable Rejected rejection(TopicPartition partition, long nowNs) {
+        Pause pause = pauses.get(partition);
+        return pause == null || nowNs - pause.startNs() >= pause.lengthNs() ? null : pause.why();
+    }
+}
