@@ -27,6 +27,10 @@ class RecordFilterTest {
         "key_prefix=order,true",
         "key_prefix=x,false",
         "header.h=v,true",
+        "header.h==v,true",
+        "header.h = v,true",
+        "key==order-1,true",
+        "key_prefix=\"order\",true",
         "header.h=w,false",
         "header.other=v,false",
         "/a/b=1,true",
@@ -43,6 +47,9 @@ class RecordFilterTest {
         "/l/-=x,false",
         "/l/x=x,false",
         "/t~0=3,true",
+        "/t~0=3.0,true",
+        "/t~0=30,false",
+        "/s= text,true",
         "/t~0>=3,true",
         "/t~0>3,false",
         "/t~0<3.5,true",
@@ -70,7 +77,7 @@ class RecordFilterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "=x", "colour=red", "/a~2=1", "/a=>1", "key=", "header.=v"})
+    @ValueSource(strings = {"", "=x", "colour=red", "/a~2=1", "/a=>1", "key=", "header.=v", "/a=1 && /b=2", ".a==1"})
     void whatIsNoConditionIsNamed(String text) {
         assertThatThrownBy(() -> RecordFilter.parse(List.of(text)))
                 .hasMessageContaining("invalid filter '" + text + "'")

@@ -18,6 +18,9 @@ public sealed interface Condition {
     /** The value is JSON, and what stands at the pointer compares so with the operand. */
     record ValueAt(JsonPointer pointer, Operator operator, String operand) implements Condition {}
 
+    /** The operand as it is written, or without the quotes, spaces or second = around it. */
+    record Either(Condition literal, Condition meant) implements Condition {}
+
     /** This text stands in the key, the value or a header, whatever the case of its letters. */
     record HasText(String text) implements Condition {}
 }

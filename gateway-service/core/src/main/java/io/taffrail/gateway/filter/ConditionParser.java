@@ -1,5 +1,6 @@
 package io.taffrail.gateway.filter;
 
+import java.util.function.Function;
 import io.taffrail.gateway.filter.Condition.HasText;
 import io.taffrail.gateway.filter.Condition.HeaderIs;
 import io.taffrail.gateway.filter.Condition.KeyIs;
@@ -23,10 +24,14 @@ public final class ConditionParser {
     private static final String HEADER = "header.";
 
     /** One word, as the names of fields are. */
-    private static final Pattern WORD = Pattern.compile("[\\p{L}_$][\\p{L}\\p{N}_.$\\[\\]-]*");
+    private static final Pattern WORD = Pattern.compile("\\.?[\\p{L}_$][\\p{L}\\p{N}_.$\\[\\]-]*");
 
     /** An operator that was written the wrong way round or twice, and a number. */
     private static final Pattern STRAY_SIGN = Pattern.compile("([<>=])\\s*([+-]?\\d.*)");
+
+    /** A second condition in the same text. */
+    private static final Pattern JOINED =
+            Pattern.compile("(?i)[^\"']*?(\\s(and|or)\\s|&&|\\|\\|)\\s*(/|key|header\\.)[^=<>\\s]*\\s*[=<>].*");
 
     private ConditionParser() {}
 
@@ -59,16 +64,20 @@ public final class ConditionParser {
         String name = expression.name();
         String operand = expression.operand();
         boolean isEqual = expression.operator() == Operator.EQUAL;
+        boolean isCondition = name.startsWith("/") || name.startsWith(HEADER) || name.equals(KEY) || name.equals(KEY_PREFIX);
+        if (isCondition && JOINED.matcher(operand).matches()) {
+            return null;
+        }
         if (name.equals(KEY)) {
-            return isEqual && !operand.isEmpty() ? new KeyIs(operand) : null;
+            return isEqual && !operand.isEmpty() ? either(KeyIs::new, operand, KeyIs::new) : null;
         }
         if (name.equals(KEY_PREFIX)) {
-            return isEqual ? new KeyStartsWith(operand) : null;
+            return isEqual ? either(KeyStartsWith::new, operand, KeyStartsWith::new) : null;
         }
         if (name.startsWith(HEADER)) {
             boolean isNamed = name.length() > HEADER.length();
             return isEqual && isNamed
-                    ? new HeaderIs(name.substring(HEADER.length()), operand)
+                    ? either(value -> new HeaderIs(name.substring(HEADER.length()), value), operand, value -> new HeaderIs(name.substring(HEADER.length()).strip(), value))
                     : null;
         }
         if (name.startsWith("/")) {
@@ -79,6 +88,15 @@ public final class ConditionParser {
                         ? expression.operator().sign().endsWith("=")
                         : WORD.matcher(name.strip()).matches();
         return isMeantAsCondition ? null : new HasText(text);
+    }
+
+    /** Keys and headers can contain quotes and spaces, so both readings match. */
+    private static Condition either(Function<String, Condition> literal, String operand, Function<String, Condition> meant) {
+        String bare = operand.replaceFirst("^=+", "").strip();
+        String content = isInQuotes(bare) ? unquote(bare) : bare;
+        Condition first = literal.apply(operand);
+        Condition second = content == null || content.isEmpty() ? first : meant.apply(content);
+        return first.equals(second) ? first : new Condition.Either(first, second);
     }
 
     private static boolean isQuoted(String text) {
@@ -107,7 +125,8 @@ public final class ConditionParser {
         if (isComparison && expression.operator() != Operator.NOT_EQUAL && hasNoBound) {
             return null;
         }
-        return new ValueAt(pointer, expression.operator(), operand);
+        Function<String, Condition> at = value -> new ValueAt(pointer, expression.operator(), value);
+        return !isComparison && operand.startsWith(" ") ? either(at, operand, at) : at.apply(operand);
     }
 
     /** Reads {@code ==}, {@code ===} and {@code !==} as programming languages do. */
@@ -144,6 +163,9 @@ public final class ConditionParser {
             return "specify what to search for";
         }
         Expression cut = Expression.cut(text);
+        if (cut != null && JOINED.matcher(cut.operand()).matches()) {
+            return "repeat the parameter for each condition, all of which must match";
+        }
         Expression expression = cut == null ? null : withSingleEquals(cut).stripped();
         if (expression != null
                 && isInQuotes(expression.operand())

@@ -51,7 +51,7 @@ public final class RecordMatcher {
         keys = DataDecoder.ofKeys(schemas, topic);
         values = DataDecoder.ofValues(schemas, topic);
         keyVersions =
-                conditions.stream().anyMatch(KeyIs.class::isInstance)
+                conditions.stream().anyMatch(each -> each instanceof KeyIs || each instanceof Condition.Either(KeyIs _, var _))
                                 && KeyVersions.of(schemas, topic)
                                         instanceof Answer.Given<KeyVersions>(var known)
                         ? known
@@ -111,9 +111,10 @@ public final class RecordMatcher {
             case Condition.KeyIsText is -> List.of(is.key());
             case KeyStartsWith starts -> List.of(starts.prefix());
             case HeaderIs is -> List.of(is.name(), is.value());
-            case ValueAt at when at.operator() == Operator.EQUAL -> List.of(at.operand());
+            case ValueAt at when at.operator() == Operator.EQUAL -> List.of(ValueTest.withoutZeros(at.operand()));
             case ValueAt at -> List.of(at.pointer().memberName());
             case HasText has -> List.of(has.text());
+            case Condition.Either _ -> List.of();
         };
     }
 
@@ -153,7 +154,7 @@ public final class RecordMatcher {
             case ValueAt at -> {
                 BytesTest value = new ValueTest(at)::holds;
                 BytesTest test =
-                        at.operator() == Operator.EQUAL ? near(at.operand(), false, value) : value;
+                        at.operator() == Operator.EQUAL ? near(ValueTest.withoutZeros(at.operand()), false, value) : value;
                 var typed = new SchemaValueTest(at);
                 yield record -> {
                     ByteBuffer stored = record.value();
@@ -163,6 +164,11 @@ public final class RecordMatcher {
                             : json.hasRemaining()
                                     && typed.holds(values.schema().schema().codec(), json);
                 };
+            }
+            case Condition.Either either -> {
+                RecordTest literal = test(either.literal());
+                RecordTest meant = test(either.meant());
+                yield record -> literal.holds(record) || meant.holds(record);
             }
             case HasText has -> {
                 BytesTest test = near(has.text(), true, new TextSearch(has.text())::isIn);
