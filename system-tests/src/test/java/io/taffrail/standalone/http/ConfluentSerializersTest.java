@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Confluent's JavaScript package is large, so it is installed apart from the other clients. */
 @Tag("system")
+@Tag("swarm")
 class ConfluentSerializersTest {
 
     private static final Path CLIENT = NodePackages.DIRECTORY.resolveSibling("confluent");

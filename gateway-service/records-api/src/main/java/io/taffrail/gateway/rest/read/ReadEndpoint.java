@@ -78,6 +78,8 @@ public final class ReadEndpoint {
     }
 
     public void records(HttpCall call, String topics) throws IOException, InterruptedException {
+        SubscribeQuery.validateStreamOptions(call);
+        call.number("timeout", 0, 0, Integer.MAX_VALUE);
         if (call.accepts("text/event-stream")) {
             events(call, topics);
         } else if (call.accepts("application/x-ndjson") || call.accepts("application/jsonl")) {

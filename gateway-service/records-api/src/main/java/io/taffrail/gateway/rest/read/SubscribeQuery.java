@@ -46,14 +46,28 @@ public final class SubscribeQuery {
                 from(call, from, nowMs),
                 encoding(call, framing),
                 filter(call),
-                call.option("on_slow", OnSlow.BLOCK, OnSlow::parse, "block, skip or close"),
-                call.option(
-                        "on_reset", OnReset.EARLIEST, OnReset::parse, "earliest, latest or close"),
-                call.number("batch", batchMax, 1, BATCH_MAX),
+onSlow(call),
+onReset(call),
+call.number("batch", batchMax, 1, BATCH_MAX),
                 call.query("limit") == null
                         ? SubscribeOptions.NO_LIMIT
                         : call.number("limit", 1, 1, Integer.MAX_VALUE),
                 isolation(call));
+    }
+
+    /** A client may send a stream's options with a page, where they have no effect. */
+    static void validateStreamOptions(HttpCall call) {
+        onSlow(call);
+        onReset(call);
+        call.number("batch", 1, 1, BATCH_MAX);
+    }
+
+    private static OnSlow onSlow(HttpCall call) {
+        return call.option("on_slow", OnSlow.BLOCK, OnSlow::parse, "block, skip or close");
+    }
+
+    private static OnReset onReset(HttpCall call) {
+        return call.option("on_reset", OnReset.EARLIEST, OnReset::parse, "earliest, latest or close");
     }
 
     /** What the reader sees of transactions: committed records, unless the query says otherwise. */

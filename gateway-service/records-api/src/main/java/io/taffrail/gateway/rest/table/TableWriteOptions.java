@@ -29,7 +29,7 @@ final class TableWriteOptions {
                     Problem.badRequest(
                             "the path specifies the key, which determines the partition: omit Kafka-Key and Kafka-Partition"));
         }
-        if ("true".equalsIgnoreCase(call.header("Kafka-Tombstone"))) {
+        if (ProduceRequest.isTombstone(call)) {
             throw new ProblemException(
                     Problem.badRequest("Kafka-Tombstone has no effect here: use DELETE"));
         }

@@ -172,6 +172,7 @@ public final class TableWrites {
             }
             // The plan reveals the current record.
             call.require(Operation.READ, ResourceKind.TOPIC, topic.name());
+            awaitTransactions();
             RecordTag tag =
                     Objects.requireNonNull(Objects.requireNonNull(lookUp(null)).latest()).tag();
             if (!conditions.allowWrite(tag)) {
@@ -222,12 +223,16 @@ public final class TableWrites {
             if (value != null || found == null || found.latest() != null) {
                 return found;
             }
-            // An open transaction of any key may hide the record to delete.
+            awaitTransactions();
+            return findVisible(null);
+        }
+
+        /** An open transaction of any key may hide the record to delete. */
+        private void awaitTransactions() {
             orProblem(transactions.awaitAll(partitions).join())
                     .ifPresent(hidden -> {
                         throw new ProblemException(Preconditions.problem(hidden));
                     });
-            return findVisible(null);
         }
 
         private @Nullable KeyLookup findVisible(byte @Nullable [] value) {

@@ -55,6 +55,12 @@ public final class ProduceEndpoint {
 
     public void post(HttpCall call, String topicName) throws IOException, InterruptedException {
         boolean hasEnvelopes = NdjsonLines.hasEnvelopes(call);
+        boolean isOneValue = !hasEnvelopes && !LINES.contains(call.mediaType());
+        if (ProduceRequest.isTombstone(call)
+                && (!isOneValue || CsvRows.isRequested(call) || EventRequest.isBatch(call) || EventRequest.isEvent(call))) {
+            throw new ProblemException(
+                    Problem.badRequest("Kafka-Tombstone applies only to a single record without a body: omit it, or use \"value\":null with mode=record"));
+        }
         TopicImage topic = topic(call, topicName);
         RequestKey key = key(call);
         if (CsvRows.isRequested(call)) {
@@ -73,7 +79,7 @@ public final class ProduceEndpoint {
                         EventRequest.event(call, body.bytes(), clock.nowMs(), isDataAlone(topic)),
                         key);
             }
-        } else if (!hasEnvelopes && !LINES.contains(call.mediaType())) {
+        } else if (isOneValue) {
             // A retry may have been stored under an earlier size limit.
             if (key == null) {
                 requireFits(call, topic);
@@ -126,7 +132,7 @@ public final class ProduceEndpoint {
     }
 
     private NewRecord record(HttpCall call, byte[] body) {
-        boolean isTombstone = "true".equalsIgnoreCase(call.header("Kafka-Tombstone"));
+        boolean isTombstone = ProduceRequest.isTombstone(call);
         if (isTombstone && body.length > 0) {
             throw new ProblemException(
                     Problem.badRequest(
@@ -197,7 +203,7 @@ public final class ProduceEndpoint {
                     Problem.unprocessable(
                             "topic "
                                     + topic.name()
-                                    + " is compacted and the record has no key: add a Kafka-Key header"));
+                                    + " is compacted and the record has no key: add a Kafka-Key header, or with mode=record a \"key\" field"));
         }
         return record;
     }

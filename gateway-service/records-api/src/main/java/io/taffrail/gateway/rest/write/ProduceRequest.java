@@ -195,4 +195,12 @@ public record ProduceRequest(
     private static byte[] utf8OfHeader(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
+
+    public static boolean isTombstone(HttpCall call) {
+        String value = call.header("Kafka-Tombstone");
+        if (value != null && !value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
+            throw new ProblemException(Problem.badRequest("invalid Kafka-Tombstone " + value + ": use true or false"));
+        }
+        return "true".equalsIgnoreCase(value);
+    }
 }
