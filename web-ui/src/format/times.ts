@@ -77,4 +77,5 @@ export function zone(timeMs: number): string {
   return name === "UTC" ? name : `${name}, ${offset}`;
 }
 
-export const ZONE = zone(Date.now());
+/** Without an offset, which depends on the time. */
+export const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;

@@ -101,7 +101,7 @@ export function Overview() {
         </Panel>
         <Panel title="Highest consumer lag" actions={<Link to="/groups" search={{ sort: "seconds", order: "desc" }}>All groups</Link>} flush>
           {(counts.groups == null || counts.groups > MEASURED_GROUPS_MAX) && <GroupsNotMeasured />}
-          {counts.groups != null && <WorstLags lags={worstLags} />}
+          {counts.groups != null && <WorstLags lags={worstLags} hasOffline={counts.offline !== 0} />}
         </Panel>
       </div>
 

@@ -7,7 +7,8 @@ import { Status } from "../../design/Status";
 import { type Column, Table } from "../../design/Table";
 import { dateTime } from "../../format/times";
 
-const EVENTS_MAX = 10;
+const RECENT_MAX = 10;
+const READ_MAX = 500;
 const REFRESH_MS = 5_000;
 
 /** A record of the alert topic (docs/guides/alerts.md). */
@@ -23,8 +24,13 @@ interface AlertEvent {
 const isAlert = (value: unknown): value is AlertEvent => typeof (value as Partial<AlertEvent> | null)?.summary === "string" && typeof (value as AlertEvent).started_at === "string";
 
 async function readAlerts(topic: string, signal: AbortSignal): Promise<AlertEvent[]> {
-  const { records } = await getJson<{ records: { value: unknown }[] }>(`/topics/${encodeURIComponent(topic)}/records?from=-${EVENTS_MAX}&limit=${EVENTS_MAX}`, signal);
-  return records.map(({ value }) => value).filter(isAlert).toReversed();
+  const { records } = await getJson<{ records: { key: unknown; value: unknown }[] }>(`/topics/${encodeURIComponent(topic)}/records?from=-${READ_MAX}&limit=${READ_MAX}`, signal);
+  const latest = new Map(records.map(({ key, value }) => [key, value]));
+  return records
+    .toReversed()
+    .filter(({ key, value }, age) => age < RECENT_MAX || (latest.get(key) === value && isAlert(value) && value.status === "firing"))
+    .map(({ value }) => value)
+    .filter(isAlert);
 }
 
 const COLUMNS: Column<AlertEvent>[] = [
@@ -33,7 +39,7 @@ const COLUMNS: Column<AlertEvent>[] = [
   { key: "summary", title: "Alert", width: "minmax(240px, 1fr)", cell: (event) => event.summary },
 ];
 
-/** The latest events of the alert topic. The alerts that are open are the problems above it. */
+/** The latest events of the alert topic, and older alerts that are still open. */
 export function RecentAlerts({ topic }: { topic: string }) {
   const found = useQuery({ queryKey: ["alerts", topic], queryFn: ({ signal }) => readAlerts(topic, signal), refetchInterval: REFRESH_MS });
   const events = found.data;

@@ -3,11 +3,13 @@ import type { WorstLag } from "../../api/types";
 import { plural } from "../../format/numbers";
 import { seconds } from "../../format/times";
 import styles from "./Overview.module.css";
+import { Empty } from "../../design/Panel";
 import { NoneVisible } from "../../design/NoneVisible";
 
 const SHOWN_MAX = 5;
 
-export function WorstLags({ lags }: { lags: WorstLag[] }) {
+export function WorstLags({ lags, hasOffline }: { lags: WorstLag[]; hasOffline: boolean }) {
+  if (lags.length === 0 && hasOffline) return <Empty title="Lag is unknown">Groups that read an offline partition cannot be measured.</Empty>;
   if (lags.length === 0) return <NoneVisible things="lagging groups" title="No consumer lag">Groups with the highest lag are listed here.</NoneVisible>;
   return (
     <ul className={styles.lags}>

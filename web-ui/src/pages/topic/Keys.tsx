@@ -68,7 +68,8 @@ export function Keys() {
 }
 
 function Summary({ sample }: { sample: KeySample }) {
-  if (sample.records === 0) return <Empty title="No records">{Object.values(sample.partitionsById).find(({ problem }) => problem != null)?.problem ?? "The topic has no committed records."}</Empty>;
+  const failure = Object.values(sample.partitionsById).find(({ problem }) => problem != null)?.problem;
+  if (sample.records === 0) return <Empty title={failure == null ? "No records" : "The records are unavailable"}>{failure ?? "The topic has no committed records."}</Empty>;
   return (
     <div className={styles.stack}>
       <Facts>

@@ -219,6 +219,9 @@ final class GroupCommand {
                                 new OffsetToken(offsets, Map.of()).toString()));
                 effects.add(Effect.ofGroupDeletion(name, offsets));
             }
+            if (planned.isDryRun() && TopicEffects.hasAuthorizer(admin)) {
+effects.add(Effect.HIDDEN_OFFSETS);
+}
             Consumer<String> report =
                     name -> {
                         if (as.isJson()) {

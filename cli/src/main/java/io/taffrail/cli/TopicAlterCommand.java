@@ -86,14 +86,15 @@ final class TopicAlterCommand implements Callable<Integer> {
                                     .all()
                                     .get()
                                     .get(resource()));
-            List<Change> changes = changes(settings, described.partitions().size());
+            var topicEffects = new TopicEffects(admin, described);
+List<Change> changes = changes(topicEffects, settings, described.partitions().size());
             // All changes are checked before the first one is made.
             alter(admin, true);
             if (planned.confirm(
                     Plan.of("alter_topic", "topic_id", described.topicId(), "changes", changes)
                             .withEffects(() ->
                                     effects(
-                                            new TopicEffects(admin, described),
+                                            topicEffects,
                                             settings,
                                             changes)))) {
                 alter(admin, false);
@@ -114,7 +115,7 @@ final class TopicAlterCommand implements Callable<Integer> {
         return effects;
     }
 
-    private List<Change> changes(Config settings, int now) {
+    private List<Change> changes(TopicEffects topic, Config settings, int now) {
         List<Change> changes = new ArrayList<>();
 
         if (partitions != null) {
@@ -122,14 +123,18 @@ final class TopicAlterCommand implements Callable<Integer> {
                     new Change("partitions", Integer.toString(now), Integer.toString(partitions)));
         }
         configs.forEach(
-                (name, value) -> changes.add(new Change(name, value(settings, name), value)));
-        unset.forEach(name -> changes.add(new Change(name, value(settings, name), null)));
+                (name, value) -> changes.add(new Change(name, value(topic, settings, name), value)));
+        unset.forEach(name -> changes.add(new Change(name, value(topic, settings, name), null)));
         return changes;
     }
 
-    private static String value(Config config, String name) {
+    /** Brokers can differ in the value that the topic inherits. */
+    private static String value(TopicEffects topic, Config config, String name) {
         ConfigEntry entry = config.get(name);
-        return entry == null || entry.value() == null ? "" : entry.value();
+        if (entry == null || entry.value() == null) {
+            return "";
+        }
+        return TopicEffects.isOverride(entry) ? entry.value() : String.join(" or ", topic.inheritedValues(entry));
     }
 
     private void alter(Admin admin, boolean onlyCheck)

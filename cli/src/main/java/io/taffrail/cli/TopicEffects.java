@@ -1,5 +1,15 @@
 package io.taffrail.cli;
 
+import java.util.LinkedHashSet;
+import java.util.SortedSet;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AccessControlEntryFilter;
+import org.apache.kafka.common.errors.SecurityDisabledException;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.Partition;
@@ -24,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 /** What a dry run says about the records and readers of a topic. */
 record TopicEffects(Admin admin, TopicDescription topic) {
 
+    private static final int BROKER_TIMEOUT_MS = 5_000;
+
     List<Effect> ofDeletion() {
         List<Effect> effects =
                 new ArrayList<>(List.of(Effect.ofTopicDeletion(topic.name(), records(null))));
@@ -37,18 +49,63 @@ record TopicEffects(Admin admin, TopicDescription topic) {
      */
     List<Effect> ofSetting(ConfigEntry setting, @Nullable String value, long nowMs) {
         String name = setting.name();
-        String before = Objects.requireNonNullElse(setting.value(), "").strip();
-        String after = (value == null ? inherited(setting) : value).strip();
-        List<Effect> effects = new ArrayList<>(Effect.ofSetting(name, "", before, after));
-        if (Effect.mayDeleteRecords(name, before, after)) {
-            if (name.equals(TopicConfig.RETENTION_MS_CONFIG)) {
-                effects.add(
-                        Effect.ofExpiry(
-                                topic.name(), records(Math.max(0, nowMs - Long.parseLong(after)))));
+        Set<Effect> effects = new LinkedHashSet<>();
+        for (String inherited : inheritedValues(setting)) {
+            String before = isOverride(setting) ? setting.value().strip() : inherited;
+            String after = value == null ? inherited : value.strip();
+            effects.addAll(Effect.ofSetting(name, "", before, after));
+            if (Effect.mayDeleteRecords(name, before, after)) {
+                if (name.equals(TopicConfig.RETENTION_MS_CONFIG)) {
+                    effects.add(Effect.ofExpiry(topic.name(), records(Math.max(0, nowMs - Long.parseLong(after)))));
+                }
+                effects.addAll(readers());
             }
-            effects.addAll(readers());
         }
-        return effects;
+        return List.copyOf(effects);
+    }
+
+    static boolean isOverride(ConfigEntry setting) {
+        return setting.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG;
+    }
+
+    /**
+     * The values without the topic's override. Any broker may describe a topic, so for a setting
+     * that deletes records, the brokers of its replicas are asked if the user may do so.
+     */
+    SortedSet<String> inheritedValues(ConfigEntry setting) {
+        SortedSet<String> values = new TreeSet<>();
+        if (setting.name().matches("retention\\.(ms|bytes)|cleanup\\.policy")) {
+            List<ConfigResource> brokers =
+                    topic.partitions().stream()
+                            .flatMap(each -> each.replicas().stream())
+                            .filter(node -> !node.isEmpty())
+                            .map(node -> new ConfigResource(ConfigResource.Type.BROKER, node.idString()))
+                            .distinct()
+                            .toList();
+            for (var response : admin.describeConfigs(brokers, new DescribeConfigsOptions().timeoutMs(BROKER_TIMEOUT_MS)).values().values()) {
+                try {
+                    ConfigEntry entry = Futures.get(response).get("log." + setting.name());
+                    values.add(entry == null || entry.value() == null ? inherited(setting) : entry.value());
+                } catch (KafkaException _) {
+                    values.add(inherited(setting));
+                }
+            }
+        }
+        if (values.isEmpty()) {
+            values.add(inherited(setting));
+        }
+        return values;
+    }
+
+    /** Whether ACLs may hide groups and topics from the user. */
+    static boolean hasAuthorizer(Admin admin) {
+        var none = new ResourcePatternFilter(ResourceType.CLUSTER, "none", PatternType.LITERAL);
+        try {
+            Futures.get(admin.describeAcls(new AclBindingFilter(none, AccessControlEntryFilter.ANY)).values());
+            return true;
+        } catch (KafkaException e) {
+            return !(e instanceof SecurityDisabledException);
+        }
     }
 
     private static String inherited(ConfigEntry setting) {
@@ -58,7 +115,7 @@ record TopicEffects(Admin admin, TopicDescription topic) {
                                 && each.value() != null)
                 .findFirst()
                 .map(TopicEffects::inTopicUnit)
-                .orElse("");
+                .orElse(isOverride(setting) ? "" : Objects.requireNonNullElse(setting.value(), "")).strip();
     }
 
     /** Kafka reports each synonym in its own unit. */
@@ -118,6 +175,9 @@ record TopicEffects(Admin admin, TopicDescription topic) {
                 new ArrayList<>(Effect.ofReaders("consumer group", List.copyOf(groups)));
         effects.addAll(Effect.ofReaders("queue", List.copyOf(queues)));
         effects.addAll(Effect.ofReaders("webhook", List.copyOf(webhooks)));
+        if (hasAuthorizer(admin)) {
+effects.add(Effect.HIDDEN_READERS);
+}
         return effects;
     }
 

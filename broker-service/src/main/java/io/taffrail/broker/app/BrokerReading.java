@@ -132,7 +132,7 @@ record BrokerReading(List<Replica> partitions, int topics, long takenMs) {
                 number,
                 now.leader() == localId,
                 now.isr().contains(localId),
-                now.targetReplicas().size(),
+                now.replicationFactor(),
                 now.isr().size(),
                 now.neededInSync(bounds.minInSyncReplicas()),
                 now.isReassigning(),

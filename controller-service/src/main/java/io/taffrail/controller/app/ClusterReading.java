@@ -47,7 +47,7 @@ record ClusterReading(
     }
 
     static boolean isUnderReplicated(PartitionImage partition) {
-        return partition.isr().size() < partition.targetReplicas().size();
+        return partition.isr().size() < partition.replicationFactor();
     }
 
     static boolean isPreferred(PartitionImage partition) {

@@ -60,7 +60,7 @@ class LargestResultsTest {
     /** Topics whose records are far larger as JSON. */
     private static final List<String> READ = List.of("escapes", "nulls", "sparse", "sparser");
 
-    private static final List<String> WRITTEN = List.of("plain", "rows", "sparse", "defaults");
+    private static final List<String> WRITTEN = List.of("plain", "rows", "messages", "defaults");
 
     private static final Map<String, String> VARIABLES =
             Map.of(
@@ -129,6 +129,7 @@ class LargestResultsTest {
                 "syntax = \"proto3\"; message A { repeated B b = 1; repeated int32 n = 2; } message B {"
                         + fields
                         + "}";
+        register("messages", "PROTOBUF", sparse);
         int nulls = register("nulls", "AVRO", "{\"type\":\"array\",\"items\":\"null\"}");
         // Two million items.
         fill("nulls", 200, withId(nulls, new byte[] {-128, -110, -12, 1, 0}));
@@ -241,7 +242,7 @@ class LargestResultsTest {
         List<Request> requests = new ArrayList<>();
         for (String topic : WRITTEN) {
             for (int values : List.of(Integer.MAX_VALUE, 200_000)) {
-                String value = topic.equals("sparse") ? "{\"b\":[«{}»]}" : "[«{}»]";
+                String value = topic.equals("messages") ? "{\"b\":[«{}»]}" : "[«{}»]";
                 requests.add(
                         new Request(
                                 path.contains("/table/") ? "PUT" : "POST",

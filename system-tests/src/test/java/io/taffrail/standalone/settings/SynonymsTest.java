@@ -60,8 +60,17 @@ class SynonymsTest {
             assertThat(call("PUT", DEFAULTS + "/log.retention.ms?dry_run=true", THIRTY_DAYS))
                     .contains("from 7776000000 (90 d)", "can delete", "1 topic: old");
 
+            assertThat(call("PUT", DEFAULTS + "/log.retention.hours?dry_run=true", "{\"value\":\"720h\"}")).contains("720h").doesNotContain("internal error");
+            String wide = planId(call("PUT", DEFAULTS + "/log.retention.ms?dry_run=true", THIRTY_DAYS));
+            call("POST", "/topics/later/records", "1");
+            assertThat(call("PUT", DEFAULTS + "/log.retention.ms?plan_id=" + wide, THIRTY_DAYS)).contains("40901");
+            String imports = "/v3/clusters/local/topic-definitions/old";
+            String file = "{\"name\":\"old\",\"settings\":{\"retention.ms\":\"8000000000\"}}";
+            String harmless = planId(call("PUT", imports + "?dry_run=true", file));
+
             call("PUT", DEFAULTS + "/log.retention.ms", "{\"value\":\"8640000000\"}");
-            String id = JsonMapper.shared().readTree(plan).get("plan_id").asString();
+            assertThat(call("PUT", imports + "?plan_id=" + harmless, file)).contains("40901");
+            String id = planId(plan);
             assertThat(call("PUT", ofTopic + "?plan_id=" + id, THIRTY_DAYS)).contains("40901");
             assertThat(
                             call(
@@ -74,6 +83,10 @@ class SynonymsTest {
             assertThat(call("GET", "/v3/clusters/local/brokers/1/configs/log.retention.hours", ""))
                     .contains("\"value\":\"2400\"");
         }
+    }
+
+    private static String planId(String plan) {
+        return JsonMapper.shared().readTree(plan).get("plan_id").asString();
     }
 
     private static ConfigEntry describe(Admin admin, String name) throws Exception {

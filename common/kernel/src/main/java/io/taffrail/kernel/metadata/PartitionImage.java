@@ -103,6 +103,11 @@ public record PartitionImage(
         return replicas.stream().filter(id -> !removingReplicas.contains(id)).toList();
     }
 
+    /** A replica that is being added is not a missing one (KIP-352). */
+    public int replicationFactor() {
+        return replicas.size() - addingReplicas.size();
+    }
+
     /**
      * The same partition on other replicas. When one of those before is let go, the leader epoch
      * rises even under the same leader: a fetch that it sent then cannot count as one of its next

@@ -63,7 +63,7 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
                             "topic_id",
                             topic == null ? null : topic.id(),
                             "changes",
-                            change.differences()));
+                            change.differences(), "may_delete_records", change.mayDeleteRecords()));
         }
         return new Plan("import_topics", targets);
     }
@@ -214,7 +214,9 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
                             topic,
                             false,
                             differences,
-                            Retained.of(configs, own).isMoreThan(Retained.of(configs, after)));
+                            present.partitions().stream()
+ .flatMap(partition -> partition.replicas().stream()).distinct().map(configs::onBroker)
+ .anyMatch(each -> Retained.of(each, own).isMoreThan(Retained.of(each, after))));
         }
     }
 

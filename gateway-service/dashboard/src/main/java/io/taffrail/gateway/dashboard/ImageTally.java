@@ -115,9 +115,7 @@ record ImageTally(
                     offlineHere++;
                     withoutLeader.add(topic.name(), partition.partition(), partition.replicas());
                 }
-                // A replica that is being added is not a missing one (KIP-352).
-                if (partition.isr().size()
-                        < partition.replicas().size() - partition.addingReplicas().size()) {
+                if (partition.isr().size() < partition.replicationFactor()) {
                     underReplicatedHere++;
                     countLacking(topic, partition);
                 }

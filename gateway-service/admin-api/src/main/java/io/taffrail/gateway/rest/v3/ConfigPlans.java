@@ -1,5 +1,10 @@
 package io.taffrail.gateway.rest.v3;
 
+import java.util.UUID;
+import java.util.Objects;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import java.math.BigInteger;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerSetting;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
@@ -42,7 +47,12 @@ final class ConfigPlans {
      * @param precedence the name and source that override the changed value, or null
      */
     private record Transition(
-            String name, String before, String after, @Nullable String precedence) {}
+            String name, String before, String after, @Nullable String precedence) {
+
+        boolean mayDeleteRecords() {
+            return Effect.mayDeleteRecords(name, before.strip(), after.strip());
+        }
+    }
 
     ConfigPlans(Cluster cluster) {
         this.cluster = cluster;
@@ -61,6 +71,8 @@ final class ConfigPlans {
                 String name = change.name();
                 Map<Transition, List<Integer>> transitions = transitions(resource, name, after);
                 all.computeIfAbsent(resource, _ -> new ArrayList<>()).add(transitions);
+                List<Map<String, @Nullable Object>> effective = new ArrayList<>();
+                transitions.forEach((each, brokers) -> effective.add(json(each, topic == null ? brokers : List.of())));
                 targets.add(
                         Plan.target(
                                 "resource_type", resource.type().name(),
@@ -69,17 +81,21 @@ final class ConfigPlans {
                                 "name", name,
                                 "before", shown(name, before.get(name)),
                                 "after", shown(name, change.value()),
-                                "effective",
-                                        transitions.keySet().stream()
-                                                .map(ConfigPlans::json)
-                                                .toList()));
+                                "effective", effective));
             }
         });
         return new Plan("alter_configs", targets).withEffects(() -> effects(all));
     }
 
-    private static Map<String, @Nullable Object> json(Transition each) {
-        return Plan.target("name", each.name(), "before", each.before(), "after", each.after());
+    /** The topics that can lose records are hashed, since the caller may not see them all. */
+    private Map<String, @Nullable Object> json(Transition each, List<Integer> brokers) {
+        List<UUID> topics =
+                brokers.isEmpty() || !each.mayDeleteRecords()
+                        ? List.of()
+                        : inheritors(image.topics().stream(), each, brokers).map(TopicImage::id).toList();
+        return Plan.target(
+                "name", each.name(), "before", each.before(), "after", each.after(),
+                "topics_hash", topics.isEmpty() ? null : Integer.toHexString(topics.hashCode()));
     }
 
     private @Nullable TopicImage topicOf(ConfigResource resource) {
@@ -92,7 +108,10 @@ final class ConfigPlans {
         boolean isOfTopic = resource.type() == ConfigResource.Type.TOPIC;
         ConfigKey key = (isOfTopic ? TopicConfigs.all() : BrokerConfigs.all()).find(name);
         Map<Transition, List<Integer>> found = new LinkedHashMap<>();
-        if (key == null || key.isSecret()) {
+        // The controller reports an invalid number.
+        String value = overrides.get(name);
+        boolean hasUnit = BrokerConfigs.synonyms(name).size() > 1;
+        if (key == null || key.isSecret() || (hasUnit && value != null && !isLong(value))) {
             return found;
         }
         for (int broker : brokersOf(resource)) {
@@ -178,9 +197,8 @@ final class ConfigPlans {
                         effects.add(
                                 Effect.note(each.precedence() + " takes precedence" + where + "."));
                     }
-                    if (Effect.mayDeleteRecords(
-                            each.name(), each.before().strip(), each.after().strip())) {
-                        effects.addAll(topic == null ? inheritors(each) : losses(topic, each));
+                    if (each.mayDeleteRecords()) {
+                        effects.addAll(topic == null ? inheritors(each, brokers) : losses(topic, each, brokers.getFirst()));
                     }
                 });
             }
@@ -193,32 +211,38 @@ final class ConfigPlans {
                 + brokers.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
-    private List<Effect> losses(TopicImage topic, Transition change) {
+    private static boolean isLong(String value) {
+        return value.strip().matches("[+-]?\\d{1,19}") && new BigInteger(value.strip()).bitLength() < Long.SIZE;
+    }
+
+    private List<Effect> losses(TopicImage topic, Transition change, int broker) {
         List<Effect> effects = new ArrayList<>();
-        if (change.name().equals(TopicConfigs.RETENTION_MS)) {
-            long retentionMs = Long.parseLong(change.after().strip());
-            effects.add(
-                    Effect.ofExpiry(
-                            topic.name(), cluster.use().recordsOlderThan(topic, retentionMs)));
+        boolean beginsDeletion =
+                change.name().equals(TopicConfigs.CLEANUP_POLICY) && change.after().contains("delete") && !change.before().contains("delete");
+        if (beginsDeletion || change.name().equals(TopicConfigs.RETENTION_MS)) {
+            ConfigKey retention = Objects.requireNonNull(TopicConfigs.all().find(TopicConfigs.RETENTION_MS));
+            String text = beginsDeletion ? cluster.configs().onBroker(broker).topicValue(topic.name(), retention).value() : change.after();
+            long retentionMs = isLong(text) ? Long.parseLong(text.strip()) : -1;
+            if (retentionMs >= 0) {
+                effects.add(Effect.ofExpiry(topic.name(), cluster.use().recordsOlderThan(topic, retentionMs)));
+            }
         }
         effects.addAll(cluster.use().readers(cluster, topic.name()).effects());
         return effects;
     }
 
-    private List<Effect> inheritors(Transition change) {
+    /** Those of the topics that have a replica on the brokers, and no override. */
+    private Stream<TopicImage> inheritors(Stream<TopicImage> topics, Transition change, List<Integer> brokers) {
         String name = change.name().replaceFirst("^log\\.", "");
-        List<Effect> effects =
-                new ArrayList<>(
-                        Effect.ofReaders(
-                                "topic",
-                                cluster.topics(image.clusterId()).stream()
-                                        .filter(topic -> !topic.internal())
-                                        .map(TopicImage::name)
-                                        .filter(topic ->
-                                                !image.configs(ConfigResource.topic(topic))
-                                                        .containsKey(name))
-                                        .sorted()
-                                        .toList()));
+        return topics.filter(topic -> !topic.internal())
+                .filter(topic -> !image.configs(ConfigResource.topic(topic.name())).containsKey(name))
+                .filter(topic -> topic.partitions().stream().anyMatch(each -> brokers.stream().anyMatch(each::hasReplica)))
+                .sorted(Comparator.comparing(TopicImage::name));
+    }
+
+    private List<Effect> inheritors(Transition change, List<Integer> brokers) {
+        List<String> names = inheritors(cluster.topics(image.clusterId()).stream(), change, brokers).map(TopicImage::name).toList();
+        List<Effect> effects = new ArrayList<>(Effect.ofReaders("topic", names));
         if (!cluster.caller().now().isUnlimited()) {
             effects.add(Effect.note("Topics that you may not describe are not listed."));
         }

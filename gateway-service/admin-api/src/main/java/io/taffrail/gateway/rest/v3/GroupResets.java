@@ -96,9 +96,7 @@ public final class GroupResets {
         List<Effect> effects = new ArrayList<>(List.of(Effect.ofGroupDeletion(group, offsets)));
         if (!cluster.caller().now().isUnlimited()) {
             effects.add(
-                    new Effect(
-                            "It also deletes any offsets in topics that you may not describe, which are not counted.",
-                            true));
+                    Effect.HIDDEN_OFFSETS);
         }
         String token = new OffsetToken(offsets, Map.of()).toString();
         return Plan.of("delete_group", "consumer_group_id", group, "offsets", token)
@@ -127,8 +125,7 @@ public final class GroupResets {
                             + ". Stop its consumers and retry.");
         }
         UUID topicId = view.topic(topic).id();
-        return new Plan(
-                "delete_offsets",
+        List<Map<String, @Nullable Object>> targets =
                 view.committed(group.group()).entrySet().stream()
                         .filter(each -> partitions.contains(GatewayView.linked(each.getKey())))
                         .map(each ->
@@ -143,7 +140,11 @@ public final class GroupResets {
                                         each.getKey().number(),
                                         "offset",
                                         each.getValue()))
-                        .toList());
+                        .toList();
+        String text =
+                "This deletes the committed offsets of group %s in %s of %s."
+                        .formatted(group.group(), Effect.count(targets.size(), "partition"), topic);
+        return new Plan("delete_offsets", targets).withEffects(() -> List.of(new Effect(text, true)));
     }
 
     private static void refuseWhileActive(Description group) {

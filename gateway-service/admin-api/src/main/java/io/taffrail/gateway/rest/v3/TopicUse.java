@@ -40,7 +40,7 @@ public record TopicUse(PartitionReader reader, Answer<WorkQueue.Directory> queue
             effects.addAll(Effect.ofReaders("queue", queues));
             effects.addAll(Effect.ofReaders("webhook", webhooks));
             if (!areAllVisible) {
-                effects.add(Effect.note("Readers that you may not describe are not listed."));
+                effects.add(Effect.HIDDEN_READERS);
             }
             return effects;
         }

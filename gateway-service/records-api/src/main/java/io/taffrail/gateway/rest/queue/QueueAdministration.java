@@ -2,6 +2,7 @@ package io.taffrail.gateway.rest.queue;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
+import io.taffrail.plan.Effect;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
@@ -255,7 +256,7 @@ public final class QueueAdministration {
         orProblem(services.metadata().image().access().queueDeletionObjection(topic, group));
         PlanRequest.of(call.request())
                 .confirm(
-                        () -> new Plan("delete_queue", List.of(target(found, group))),
+                        () -> new Plan("delete_queue", List.of(target(found, group))).withEffects(() -> List.of(Effect.ofProgressDeletion("queue " + group, topic))),
                         () -> {
                             if (all(call).contains(new WorkQueue.Listed(topic, group, true))) {
                                 orProblem(

@@ -2,6 +2,7 @@ package io.taffrail.gateway.rest.webhook;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
+import io.taffrail.plan.Effect;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
@@ -316,7 +317,7 @@ public final class WebhookEndpoint {
             }
             return;
         }
-        plan.confirm(() -> new Plan("delete_webhook", List.of(target(id, webhook))));
+        plan.confirm(() -> new Plan("delete_webhook", List.of(target(id, webhook))).withEffects(() -> List.of(Effect.ofProgressDeletion("webhook " + id.name(), id.topic()))));
         var _ = orProblem(definitions.delete(webhook, call.caller().caller()));
         call.empty(204);
     }
