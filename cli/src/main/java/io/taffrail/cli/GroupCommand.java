@@ -220,8 +220,8 @@ final class GroupCommand {
                 effects.add(Effect.ofGroupDeletion(name, offsets));
             }
             if (planned.isDryRun() && TopicEffects.hasAuthorizer(admin)) {
-effects.add(Effect.HIDDEN_OFFSETS);
-}
+                effects.add(Effect.HIDDEN_OFFSETS);
+            }
             Consumer<String> report =
                     name -> {
                         if (as.isJson()) {

@@ -87,16 +87,12 @@ final class TopicAlterCommand implements Callable<Integer> {
                                     .get()
                                     .get(resource()));
             var topicEffects = new TopicEffects(admin, described);
-List<Change> changes = changes(topicEffects, settings, described.partitions().size());
+            List<Change> changes = changes(topicEffects, settings, described.partitions().size());
             // All changes are checked before the first one is made.
             alter(admin, true);
             if (planned.confirm(
                     Plan.of("alter_topic", "topic_id", described.topicId(), "changes", changes)
-                            .withEffects(() ->
-                                    effects(
-                                            topicEffects,
-                                            settings,
-                                            changes)))) {
+                            .withEffects(() -> effects(topicEffects, settings, changes)))) {
                 alter(admin, false);
             }
             show(changes);
@@ -122,8 +118,8 @@ List<Change> changes = changes(topicEffects, settings, described.partitions().si
             changes.add(
                     new Change("partitions", Integer.toString(now), Integer.toString(partitions)));
         }
-        configs.forEach(
-                (name, value) -> changes.add(new Change(name, value(topic, settings, name), value)));
+        configs.forEach((name, value) ->
+                changes.add(new Change(name, value(topic, settings, name), value)));
         unset.forEach(name -> changes.add(new Change(name, value(topic, settings, name), null)));
         return changes;
     }
@@ -134,7 +130,9 @@ List<Change> changes = changes(topicEffects, settings, described.partitions().si
         if (entry == null || entry.value() == null) {
             return "";
         }
-        return TopicEffects.isOverride(entry) ? entry.value() : String.join(" or ", topic.inheritedValues(entry));
+        return TopicEffects.isOverride(entry)
+                ? entry.value()
+                : String.join(" or ", topic.inheritedValues(entry));
     }
 
     private void alter(Admin admin, boolean onlyCheck)

@@ -1,34 +1,34 @@
 package io.taffrail.cli;
 
-import java.util.LinkedHashSet;
-import java.util.SortedSet;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.clients.admin.DescribeConfigsOptions;
-import org.apache.kafka.common.resource.ResourcePatternFilter;
-import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.acl.AclBindingFilter;
-import org.apache.kafka.common.acl.AccessControlEntryFilter;
-import org.apache.kafka.common.errors.SecurityDisabledException;
 import io.taffrail.cli.command.Futures;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.Partition;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntryFilter;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /** What a dry run says about the records and readers of a topic. */
@@ -56,7 +56,10 @@ record TopicEffects(Admin admin, TopicDescription topic) {
             effects.addAll(Effect.ofSetting(name, "", before, after));
             if (Effect.mayDeleteRecords(name, before, after)) {
                 if (name.equals(TopicConfig.RETENTION_MS_CONFIG)) {
-                    effects.add(Effect.ofExpiry(topic.name(), records(Math.max(0, nowMs - Long.parseLong(after)))));
+                    effects.add(
+                            Effect.ofExpiry(
+                                    topic.name(),
+                                    records(Math.max(0, nowMs - Long.parseLong(after)))));
                 }
                 effects.addAll(readers());
             }
@@ -79,13 +82,22 @@ record TopicEffects(Admin admin, TopicDescription topic) {
                     topic.partitions().stream()
                             .flatMap(each -> each.replicas().stream())
                             .filter(node -> !node.isEmpty())
-                            .map(node -> new ConfigResource(ConfigResource.Type.BROKER, node.idString()))
+                            .map(node ->
+                                    new ConfigResource(ConfigResource.Type.BROKER, node.idString()))
                             .distinct()
                             .toList();
-            for (var response : admin.describeConfigs(brokers, new DescribeConfigsOptions().timeoutMs(BROKER_TIMEOUT_MS)).values().values()) {
+            for (var response :
+                    admin.describeConfigs(
+                                    brokers,
+                                    new DescribeConfigsOptions().timeoutMs(BROKER_TIMEOUT_MS))
+                            .values()
+                            .values()) {
                 try {
                     ConfigEntry entry = Futures.get(response).get("log." + setting.name());
-                    values.add(entry == null || entry.value() == null ? inherited(setting) : entry.value());
+                    values.add(
+                            entry == null || entry.value() == null
+                                    ? inherited(setting)
+                                    : entry.value());
                 } catch (KafkaException _) {
                     values.add(inherited(setting));
                 }
@@ -101,7 +113,9 @@ record TopicEffects(Admin admin, TopicDescription topic) {
     static boolean hasAuthorizer(Admin admin) {
         var none = new ResourcePatternFilter(ResourceType.CLUSTER, "none", PatternType.LITERAL);
         try {
-            Futures.get(admin.describeAcls(new AclBindingFilter(none, AccessControlEntryFilter.ANY)).values());
+            Futures.get(
+                    admin.describeAcls(new AclBindingFilter(none, AccessControlEntryFilter.ANY))
+                            .values());
             return true;
         } catch (KafkaException e) {
             return !(e instanceof SecurityDisabledException);
@@ -115,7 +129,8 @@ record TopicEffects(Admin admin, TopicDescription topic) {
                                 && each.value() != null)
                 .findFirst()
                 .map(TopicEffects::inTopicUnit)
-                .orElse(isOverride(setting) ? "" : Objects.requireNonNullElse(setting.value(), "")).strip();
+                .orElse(isOverride(setting) ? "" : Objects.requireNonNullElse(setting.value(), ""))
+                .strip();
     }
 
     /** Kafka reports each synonym in its own unit. */
@@ -176,8 +191,8 @@ record TopicEffects(Admin admin, TopicDescription topic) {
         effects.addAll(Effect.ofReaders("queue", List.copyOf(queues)));
         effects.addAll(Effect.ofReaders("webhook", List.copyOf(webhooks)));
         if (hasAuthorizer(admin)) {
-effects.add(Effect.HIDDEN_READERS);
-}
+            effects.add(Effect.HIDDEN_READERS);
+        }
         return effects;
     }
 

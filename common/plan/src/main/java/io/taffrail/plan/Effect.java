@@ -18,9 +18,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record Effect(String text, boolean isLoss) {
 
-    public static final Effect HIDDEN_READERS = note("Readers that you may not describe are not listed.");
+    public static final Effect HIDDEN_READERS =
+            note("Readers that you may not describe are not listed.");
     public static final Effect HIDDEN_OFFSETS =
-            new Effect("It also deletes any offsets in topics that you may not describe, which are not counted.", true);
+            new Effect(
+                    "It also deletes any offsets in topics that you may not describe, which are not counted.",
+                    true);
 
     private static final int NAMES_MAX = 10;
     private static final long HOUR_MS = 3_600_000;
@@ -104,7 +107,8 @@ public record Effect(String text, boolean isLoss) {
      */
     public static Effect ofProgressDeletion(String reader, String topic) {
         return new Effect(
-                "This deletes %s with its progress in topic %s. Its unfinished records are not delivered, but stay in the topic.".formatted(reader, topic),
+                "This deletes %s with its progress in topic %s. Its unfinished records are not delivered, but stay in the topic."
+                        .formatted(reader, topic),
                 true);
     }
 

@@ -105,7 +105,8 @@ final class ChangeOver implements GrpcServices.Customizer {
             NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
         // For gRPC itself all is plain text: what is encrypted is decrypted before.
         return builder.sslContext(null)
-                .channelFactory(() -> new EitherKindListener(encrypting, this::takesPlain, this::onNotice));
+                .channelFactory(
+                        () -> new EitherKindListener(encrypting, this::takesPlain, this::onNotice));
     }
 
     private void onNotice() {

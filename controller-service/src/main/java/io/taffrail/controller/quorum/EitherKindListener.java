@@ -31,7 +31,7 @@ final class EitherKindListener extends NioServerSocketChannel {
      * @param onNotice for each of the {@link TransitionNotices} of an authenticated controller
      */
     EitherKindListener(SslContext encrypting, Predicate<Channel> takesPlain, Runnable onNotice) {
-this.onNotice = onNotice;
+        this.onNotice = onNotice;
         this.encrypting = encrypting;
         this.takesPlain = takesPlain;
     }

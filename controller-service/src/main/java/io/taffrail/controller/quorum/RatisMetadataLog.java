@@ -1,8 +1,5 @@
 package io.taffrail.controller.quorum;
 
-import java.util.Set;
-import java.util.HashSet;
-import io.taffrail.protocol.security.QuorumKeys;
 import io.taffrail.controller.command.CommandCodec;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Refused;
@@ -14,10 +11,13 @@ import io.taffrail.kernel.disk.DiskReserve;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.security.QuorumKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -203,7 +203,10 @@ public final class RatisMetadataLog implements MetadataLog {
     private Set<QuorumConfig.Peer> others(RaftServer raft) {
         Set<QuorumConfig.Peer> peers = new HashSet<>(config.peers());
         try {
-            raft.getDivision(RatisNames.GROUP).getRaftConf().getAllPeers().forEach(peer -> peers.add(RatisNames.peer(peer)));
+            raft.getDivision(RatisNames.GROUP)
+                    .getRaftConf()
+                    .getAllPeers()
+                    .forEach(peer -> peers.add(RatisNames.peer(peer)));
         } catch (IOException | RuntimeException e) {
             LOG.debug("the quorum's members are not known yet", e);
         }

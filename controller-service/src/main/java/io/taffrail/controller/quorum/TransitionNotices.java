@@ -40,7 +40,12 @@ final class TransitionNotices implements AutoCloseable {
     }
 
     void start() {
-        var _ = sender.scheduleWithFixedDelay(() -> others.get().forEach(this::send), 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
+        var _ =
+                sender.scheduleWithFixedDelay(
+                        () -> others.get().forEach(this::send),
+                        0,
+                        INTERVAL_MS,
+                        TimeUnit.MILLISECONDS);
     }
 
     private void send(QuorumConfig.Peer peer) {

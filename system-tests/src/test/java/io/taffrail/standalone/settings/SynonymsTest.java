@@ -60,10 +60,18 @@ class SynonymsTest {
             assertThat(call("PUT", DEFAULTS + "/log.retention.ms?dry_run=true", THIRTY_DAYS))
                     .contains("from 7776000000 (90 d)", "can delete", "1 topic: old");
 
-            assertThat(call("PUT", DEFAULTS + "/log.retention.hours?dry_run=true", "{\"value\":\"720h\"}")).contains("720h").doesNotContain("internal error");
-            String wide = planId(call("PUT", DEFAULTS + "/log.retention.ms?dry_run=true", THIRTY_DAYS));
+            assertThat(
+                            call(
+                                    "PUT",
+                                    DEFAULTS + "/log.retention.hours?dry_run=true",
+                                    "{\"value\":\"720h\"}"))
+                    .contains("720h")
+                    .doesNotContain("internal error");
+            String wide =
+                    planId(call("PUT", DEFAULTS + "/log.retention.ms?dry_run=true", THIRTY_DAYS));
             call("POST", "/topics/later/records", "1");
-            assertThat(call("PUT", DEFAULTS + "/log.retention.ms?plan_id=" + wide, THIRTY_DAYS)).contains("40901");
+            assertThat(call("PUT", DEFAULTS + "/log.retention.ms?plan_id=" + wide, THIRTY_DAYS))
+                    .contains("40901");
             String imports = "/v3/clusters/local/topic-definitions/old";
             String file = "{\"name\":\"old\",\"settings\":{\"retention.ms\":\"8000000000\"}}";
             String harmless = planId(call("PUT", imports + "?dry_run=true", file));

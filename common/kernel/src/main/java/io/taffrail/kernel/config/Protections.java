@@ -1,12 +1,12 @@
 package io.taffrail.kernel.config;
 
-import java.util.Collection;
-import java.util.stream.Stream;
-import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.MetadataImage;
+import io.taffrail.kernel.metadata.NodeImage;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The security that brokers and gateways declare when they register. Pure. */
 public final class Protections {
@@ -27,7 +27,8 @@ public final class Protections {
         List<NodeImage> running = image.nodes().stream().filter(node -> !node.fenced()).toList();
         return Stream.of(AUTHENTICATION, AUTHORIZATION)
                 .filter(name -> !enabled.contains(name))
-                .filter(name -> allHave(image, image.nodes(), name) || allHave(image, running, name))
+                .filter(name ->
+                        allHave(image, image.nodes(), name) || allHave(image, running, name))
                 .toList();
     }
 
@@ -36,13 +37,18 @@ public final class Protections {
         Set<String> before = in(image.configs(ClusterSettings.declaredBy(nodeId)));
         List<String> ofCluster = missing(image, enabled);
         return Stream.of(AUTHENTICATION, AUTHORIZATION)
-                .filter(name -> ofCluster.contains(name) || (before.contains(name) && !enabled.contains(name)))
+                .filter(name ->
+                        ofCluster.contains(name)
+                                || (before.contains(name) && !enabled.contains(name)))
                 .toList();
     }
 
     private static boolean allHave(MetadataImage image, Collection<NodeImage> nodes, String name) {
         return !nodes.isEmpty()
-                && nodes.stream().allMatch(node -> in(image.configs(ClusterSettings.declaredBy(node.id()))).contains(name));
+                && nodes.stream()
+                        .allMatch(node ->
+                                in(image.configs(ClusterSettings.declaredBy(node.id())))
+                                        .contains(name));
     }
 
     private static Set<String> in(Map<String, String> settings) {

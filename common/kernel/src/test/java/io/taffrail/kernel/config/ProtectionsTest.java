@@ -24,7 +24,8 @@ class ProtectionsTest {
         register(1, BOTH, false);
         register(2, "", true);
 
-        assertThat(Protections.missing(image, 3, List.of(AUTHENTICATION))).containsExactly(AUTHORIZATION);
+        assertThat(Protections.missing(image, 3, List.of(AUTHENTICATION)))
+                .containsExactly(AUTHORIZATION);
     }
 
     @Test
@@ -32,14 +33,30 @@ class ProtectionsTest {
         register(1, BOTH, true);
         register(2, AUTHENTICATION, false);
 
-        assertThat(Protections.missing(image, 1, List.of(AUTHENTICATION))).containsExactly(AUTHORIZATION);
+        assertThat(Protections.missing(image, 1, List.of(AUTHENTICATION)))
+                .containsExactly(AUTHORIZATION);
         assertThat(Protections.missing(image, 2, List.of(AUTHENTICATION))).isEmpty();
     }
 
     private void register(int id, String protections, boolean isFenced) {
-        var node = new NodeImage(id, NodeRole.of(id), id, new UUID(0, id), List.of(), null, isFenced, false, List.of());
+        var node =
+                new NodeImage(
+                        id,
+                        NodeRole.of(id),
+                        id,
+                        new UUID(0, id),
+                        List.of(),
+                        null,
+                        isFenced,
+                        false,
+                        List.of());
         image =
                 image.evolve(new NodeRegistered(node), 2L * id)
-                        .evolve(new ConfigChanged(ClusterSettings.declaredBy(id), Protections.SETTING, protections), 2L * id + 1);
+                        .evolve(
+                                new ConfigChanged(
+                                        ClusterSettings.declaredBy(id),
+                                        Protections.SETTING,
+                                        protections),
+                                2L * id + 1);
     }
 }

@@ -63,7 +63,9 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
                             "topic_id",
                             topic == null ? null : topic.id(),
                             "changes",
-                            change.differences(), "may_delete_records", change.mayDeleteRecords()));
+                            change.differences(),
+                            "may_delete_records",
+                            change.mayDeleteRecords()));
         }
         return new Plan("import_topics", targets);
     }
@@ -215,8 +217,12 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
                             false,
                             differences,
                             present.partitions().stream()
- .flatMap(partition -> partition.replicas().stream()).distinct().map(configs::onBroker)
- .anyMatch(each -> Retained.of(each, own).isMoreThan(Retained.of(each, after))));
+                                    .flatMap(partition -> partition.replicas().stream())
+                                    .distinct()
+                                    .map(configs::onBroker)
+                                    .anyMatch(each ->
+                                            Retained.of(each, own)
+                                                    .isMoreThan(Retained.of(each, after))));
         }
     }
 

@@ -47,8 +47,12 @@ class ProduceEndpointTest {
     @Test
     void aTombstoneHeaderThatCannotApplyIsRejected() throws Exception {
         String path = "/topics/tombstone-header/records";
-        assertThat(http.post(path, "", "Kafka-Tombstone", "yes", "Kafka-Key", "k").statusCode()).isEqualTo(400);
-        assertThat(http.post(path + "?mode=record", "{\"value\":1}", "Kafka-Tombstone", "true").statusCode()).isEqualTo(400);
+        assertThat(http.post(path, "", "Kafka-Tombstone", "yes", "Kafka-Key", "k").statusCode())
+                .isEqualTo(400);
+        assertThat(
+                        http.post(path + "?mode=record", "{\"value\":1}", "Kafka-Tombstone", "true")
+                                .statusCode())
+                .isEqualTo(400);
     }
 
     @Test

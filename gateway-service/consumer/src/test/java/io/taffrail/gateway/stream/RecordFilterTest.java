@@ -77,7 +77,18 @@ class RecordFilterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "=x", "colour=red", "/a~2=1", "/a=>1", "key=", "header.=v", "/a=1 && /b=2", ".a==1"})
+    @ValueSource(
+            strings = {
+                "",
+                "=x",
+                "colour=red",
+                "/a~2=1",
+                "/a=>1",
+                "key=",
+                "header.=v",
+                "/a=1 && /b=2",
+                ".a==1"
+            })
     void whatIsNoConditionIsNamed(String text) {
         assertThatThrownBy(() -> RecordFilter.parse(List.of(text)))
                 .hasMessageContaining("invalid filter '" + text + "'")

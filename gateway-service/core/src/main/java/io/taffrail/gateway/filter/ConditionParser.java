@@ -1,6 +1,5 @@
 package io.taffrail.gateway.filter;
 
-import java.util.function.Function;
 import io.taffrail.gateway.filter.Condition.HasText;
 import io.taffrail.gateway.filter.Condition.HeaderIs;
 import io.taffrail.gateway.filter.Condition.KeyIs;
@@ -10,6 +9,7 @@ import io.taffrail.gateway.json.JsonScanner;
 import io.taffrail.gateway.json.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,8 @@ public final class ConditionParser {
 
     /** A second condition in the same text. */
     private static final Pattern JOINED =
-            Pattern.compile("(?i)[^\"']*?(\\s(and|or)\\s|&&|\\|\\|)\\s*(/|key|header\\.)[^=<>\\s]*\\s*[=<>].*");
+            Pattern.compile(
+                    "(?i)[^\"']*?(\\s(and|or)\\s|&&|\\|\\|)\\s*(/|key|header\\.)[^=<>\\s]*\\s*[=<>].*");
 
     private ConditionParser() {}
 
@@ -64,7 +65,11 @@ public final class ConditionParser {
         String name = expression.name();
         String operand = expression.operand();
         boolean isEqual = expression.operator() == Operator.EQUAL;
-        boolean isCondition = name.startsWith("/") || name.startsWith(HEADER) || name.equals(KEY) || name.equals(KEY_PREFIX);
+        boolean isCondition =
+                name.startsWith("/")
+                        || name.startsWith(HEADER)
+                        || name.equals(KEY)
+                        || name.equals(KEY_PREFIX);
         if (isCondition && JOINED.matcher(operand).matches()) {
             return null;
         }
@@ -77,7 +82,10 @@ public final class ConditionParser {
         if (name.startsWith(HEADER)) {
             boolean isNamed = name.length() > HEADER.length();
             return isEqual && isNamed
-                    ? either(value -> new HeaderIs(name.substring(HEADER.length()), value), operand, value -> new HeaderIs(name.substring(HEADER.length()).strip(), value))
+                    ? either(
+                            value -> new HeaderIs(name.substring(HEADER.length()), value),
+                            operand,
+                            value -> new HeaderIs(name.substring(HEADER.length()).strip(), value))
                     : null;
         }
         if (name.startsWith("/")) {
@@ -91,7 +99,10 @@ public final class ConditionParser {
     }
 
     /** Keys and headers can contain quotes and spaces, so both readings match. */
-    private static Condition either(Function<String, Condition> literal, String operand, Function<String, Condition> meant) {
+    private static Condition either(
+            Function<String, Condition> literal,
+            String operand,
+            Function<String, Condition> meant) {
         String bare = operand.replaceFirst("^=+", "").strip();
         String content = isInQuotes(bare) ? unquote(bare) : bare;
         Condition first = literal.apply(operand);
@@ -125,8 +136,11 @@ public final class ConditionParser {
         if (isComparison && expression.operator() != Operator.NOT_EQUAL && hasNoBound) {
             return null;
         }
-        Function<String, Condition> at = value -> new ValueAt(pointer, expression.operator(), value);
-        return !isComparison && operand.startsWith(" ") ? either(at, operand, at) : at.apply(operand);
+        Function<String, Condition> at =
+                value -> new ValueAt(pointer, expression.operator(), value);
+        return !isComparison && operand.startsWith(" ")
+                ? either(at, operand, at)
+                : at.apply(operand);
     }
 
     /** Reads {@code ==}, {@code ===} and {@code !==} as programming languages do. */

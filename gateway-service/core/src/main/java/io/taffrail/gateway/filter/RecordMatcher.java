@@ -51,7 +51,12 @@ public final class RecordMatcher {
         keys = DataDecoder.ofKeys(schemas, topic);
         values = DataDecoder.ofValues(schemas, topic);
         keyVersions =
-                conditions.stream().anyMatch(each -> each instanceof KeyIs || each instanceof Condition.Either(KeyIs _, var _))
+                conditions.stream()
+                                        .anyMatch(each ->
+                                                each instanceof KeyIs
+                                                        || each
+                                                                instanceof
+                                                                Condition.Either(KeyIs _, var _))
                                 && KeyVersions.of(schemas, topic)
                                         instanceof Answer.Given<KeyVersions>(var known)
                         ? known
@@ -111,7 +116,8 @@ public final class RecordMatcher {
             case Condition.KeyIsText is -> List.of(is.key());
             case KeyStartsWith starts -> List.of(starts.prefix());
             case HeaderIs is -> List.of(is.name(), is.value());
-            case ValueAt at when at.operator() == Operator.EQUAL -> List.of(ValueTest.withoutZeros(at.operand()));
+            case ValueAt at when at.operator() == Operator.EQUAL ->
+                    List.of(ValueTest.withoutZeros(at.operand()));
             case ValueAt at -> List.of(at.pointer().memberName());
             case HasText has -> List.of(has.text());
             case Condition.Either _ -> List.of();
@@ -154,7 +160,9 @@ public final class RecordMatcher {
             case ValueAt at -> {
                 BytesTest value = new ValueTest(at)::holds;
                 BytesTest test =
-                        at.operator() == Operator.EQUAL ? near(ValueTest.withoutZeros(at.operand()), false, value) : value;
+                        at.operator() == Operator.EQUAL
+                                ? near(ValueTest.withoutZeros(at.operand()), false, value)
+                                : value;
                 var typed = new SchemaValueTest(at);
                 yield record -> {
                     ByteBuffer stored = record.value();

@@ -1,7 +1,5 @@
 package io.taffrail.gateway.filter;
 
-import java.util.Objects;
-import java.util.regex.Pattern;
 import io.taffrail.gateway.filter.Condition.ValueAt;
 import io.taffrail.gateway.json.JsonScanner;
 import io.taffrail.gateway.json.JsonText;
@@ -9,16 +7,19 @@ import io.taffrail.schema.format.FieldQuery;
 import io.taffrail.schema.format.FieldQuery.Kind;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what stands at a JSON pointer. {@code =} compares the text as it is written, apart from zeros at the end of a number's fraction. The other
- * operators compare numbers as numbers, and strings as text. A schema can ask for a numeric
- * comparison with every operator. Immutable.
+ * Compares what stands at a JSON pointer. {@code =} compares the text as it is written, apart from
+ * zeros at the end of a number's fraction. The other operators compare numbers as numbers, and
+ * strings as text. A schema can ask for a numeric comparison with every operator. Immutable.
  */
 final class ValueTest {
 
-    private static final Pattern ZEROS = Pattern.compile("(-?\\d{1,99})(?:\\.0|(\\.\\d{0,99}[1-9])0)0*");
+    private static final Pattern ZEROS =
+            Pattern.compile("(-?\\d{1,99})(?:\\.0|(\\.\\d{0,99}[1-9])0)0*");
 
     private final JsonPointer.Finder place;
     private final Operator operator;
@@ -95,17 +96,22 @@ final class ValueTest {
             return JsonText.isString(json, start, end, operand);
         }
         int shortEnd = start + shortOperand.length;
-        if (shortEnd > end || !Arrays.equals(json, start, shortEnd, shortOperand, 0, shortOperand.length)) {
+        if (shortEnd > end
+                || !Arrays.equals(json, start, shortEnd, shortOperand, 0, shortOperand.length)) {
             return false;
         }
         return shortEnd == end
-                || withoutZeros(new String(json, start, end - start, StandardCharsets.UTF_8)).length() == shortOperand.length;
+                || withoutZeros(new String(json, start, end - start, StandardCharsets.UTF_8))
+                                .length()
+                        == shortOperand.length;
     }
 
     /** 3 for 3.0, and 12.5 for 12.50. Other text is unchanged. */
     static String withoutZeros(String text) {
         var number = ZEROS.matcher(text);
-        return number.matches() ? number.group(1) + Objects.requireNonNullElse(number.group(2), "") : text;
+        return number.matches()
+                ? number.group(1) + Objects.requireNonNullElse(number.group(2), "")
+                : text;
     }
 
     /** Null when the two cannot be compared, as a number and a word cannot. */

@@ -32,7 +32,8 @@ class ConditionParserTest {
     @Test
     void quotesMakeATextOfACondition() {
         assertThat(parse("\"total=5\"")).isEqualTo(new HasText("total=5"));
-        assertThat(parse("key=\"a\"")).isEqualTo(new Condition.Either(new KeyIs("\"a\""), new KeyIs("a")));
+        assertThat(parse("key=\"a\""))
+                .isEqualTo(new Condition.Either(new KeyIs("\"a\""), new KeyIs("a")));
     }
 
     @ParameterizedTest
@@ -79,7 +80,8 @@ class ConditionParserTest {
     void anInvalidQuotedValueIsRejectedAndAKeyIsLiteral() {
         assertThatThrownBy(() -> parse("/a=\"C:\\dir\""))
                 .hasMessageContaining("must be a JSON string");
-        assertThat(parse("key==a")).isEqualTo(new Condition.Either(new KeyIs("=a"), new KeyIs("a")));
+        assertThat(parse("key==a"))
+                .isEqualTo(new Condition.Either(new KeyIs("=a"), new KeyIs("a")));
     }
 
     @ParameterizedTest

@@ -98,7 +98,9 @@ final class ClusterFindings {
                     downKey(Integer.toString(id)),
                     "Broker " + id + " is down",
                     lacking == 0
-                            ? facts.tally().offline() == 0 ? "Other brokers serve its partitions." : "Its partitions without another replica are offline."
+                            ? facts.tally().offline() == 0
+                                    ? "Other brokers serve its partitions."
+                                    : "Its partitions without another replica are offline."
                             : partitions(lacking) + " one fewer replica until it is back.",
                     "Start the broker. Check its log for why it stopped.",
                     Page.of("broker", id));

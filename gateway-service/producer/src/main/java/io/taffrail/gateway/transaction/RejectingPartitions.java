@@ -1,8 +1,8 @@
 package io.taffrail.gateway.transaction;
 
+import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
-import io.taffrail.gateway.link.TopicPartition;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

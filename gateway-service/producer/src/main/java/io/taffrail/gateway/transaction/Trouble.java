@@ -32,7 +32,10 @@ record Trouble(Rejected why, @Nullable TopicPartition partition, @Nullable Commi
     }
 
     static Trouble ofUnwritable(TopicPartition partition) {
-        String detail = "partition " + partition + " has no leader or too few in-sync replicas: start its brokers";
+        String detail =
+                "partition "
+                        + partition
+                        + " has no leader or too few in-sync replicas: start its brokers";
         return new Trouble(new Rejected(Rejection.LEADER_NOT_AVAILABLE, detail), partition, null);
     }
 

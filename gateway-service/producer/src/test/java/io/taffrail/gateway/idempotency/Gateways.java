@@ -1,7 +1,5 @@
 package io.taffrail.gateway.idempotency;
 
-import java.util.Set;
-import java.util.HashSet;
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.Answer;
@@ -29,9 +27,11 @@ import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.wire.KeyedOutcome;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

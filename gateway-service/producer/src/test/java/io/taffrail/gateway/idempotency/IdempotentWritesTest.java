@@ -6,13 +6,12 @@ import static io.taffrail.gateway.idempotency.Gateways.key;
 import static io.taffrail.gateway.idempotency.Gateways.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.idempotency.IdempotentWrites.Written;
 import io.taffrail.gateway.keys.IndexSpace;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.MemoryTransactions.Committed;
 import io.taffrail.gateway.link.TopicPartition;
+import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -315,9 +315,7 @@ class IdempotentWritesTest {
     void aTopicThatCannotBeWrittenDoesNotHoldUpOthers() {
         Gateways.Gateway one = gateways.start(FIRST);
         var lost = Gateways.order("a");
-        var nowhere =
-AtomicWrite.of(
-                        "nowhere", List.of(lost.records().getFirst().record()));
+        var nowhere = AtomicWrite.of("nowhere", List.of(lost.records().getFirst().record()));
         var refused = one.writes.write(key("lost", "x"), nowhere);
 
         written(write(one, "a", "x"));
@@ -331,13 +329,17 @@ AtomicWrite.of(
     @Test
     void aFullDiskIsTriedRarelyHoweverManyWritesWaitForIt() {
         var attempts = new AtomicInteger();
-        gateways.network.intercept("bad", () -> {
-            attempts.incrementAndGet();
-            return CompletableFuture.completedFuture(Answer.refused(Rejection.KAFKA_STORAGE_ERROR, "the disk is full"));
-        });
+        gateways.network.intercept(
+                "bad",
+                () -> {
+                    attempts.incrementAndGet();
+                    return CompletableFuture.completedFuture(
+                            Answer.refused(Rejection.KAFKA_STORAGE_ERROR, "the disk is full"));
+                });
         Gateways.Gateway one = gateways.start(FIRST);
 
-        assertThat(refusal(gateways.outcome(writeToBad(one))).message()).contains("the disk is full");
+        assertThat(refusal(gateways.outcome(writeToBad(one))).message())
+                .contains("the disk is full");
 
         // Three transactions in five seconds, each with its own short retries.
         assertThat(attempts.get()).isLessThan(40);
@@ -346,10 +348,12 @@ AtomicWrite.of(
     @Test
     void aLeaderThatNeverRespondsDelaysOthersOnlyUntilItIsFenced() {
         gateways.allowSpares();
-        gateways.network.intercept("bad", () -> {
-            gateways.unwritable.add("bad");
-            return new CompletableFuture<>();
-        });
+        gateways.network.intercept(
+                "bad",
+                () -> {
+                    gateways.unwritable.add("bad");
+                    return new CompletableFuture<>();
+                });
         Gateways.Gateway one = gateways.start(FIRST);
         var stuck = writeToBad(one);
         gateways.time.runUntil(() -> !gateways.unwritable.isEmpty());
@@ -357,7 +361,8 @@ AtomicWrite.of(
         for (int i = 0; i < 20; i++) {
             written(write(one, "k" + i, "x"));
         }
-        assertThat(refusal(gateways.outcome(stuck)).reason()).isEqualTo(Rejection.LEADER_NOT_AVAILABLE);
+        assertThat(refusal(gateways.outcome(stuck)).reason())
+                .isEqualTo(Rejection.LEADER_NOT_AVAILABLE);
     }
 
     private CompletableFuture<Answer<Written>> writeToBad(Gateways.Gateway gateway) {

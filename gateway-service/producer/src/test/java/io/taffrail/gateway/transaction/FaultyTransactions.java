@@ -1,6 +1,5 @@
 package io.taffrail.gateway.transaction;
 
-import java.util.HashMap;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.GroupCalls;
@@ -10,6 +9,7 @@ import io.taffrail.gateway.link.Transactions;
 import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.runtime.Loop;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,8 @@ public final class FaultyTransactions implements Transactions {
     private final RandomGenerator random;
     private double faultiness;
     private int slownessMs;
-    private final Map<String, Supplier<CompletableFuture<Answer<Produced>>>> intercepted = new HashMap<>();
+    private final Map<String, Supplier<CompletableFuture<Answer<Produced>>>> intercepted =
+            new HashMap<>();
     private final Set<String> blocked = new HashSet<>();
 
     /**
@@ -112,8 +113,8 @@ public final class FaultyTransactions implements Transactions {
     public CompletableFuture<Answer<Produced>> produce(
             String transactionalId, TopicPartition partition, ByteBuffer batch, int timeoutMs) {
         if (intercepted.containsKey(partition.topic())) {
-return intercepted.get(partition.topic()).get();
-}
+            return intercepted.get(partition.topic()).get();
+        }
         return pass(() -> cluster.produce(transactionalId, partition, batch, timeoutMs));
     }
 

@@ -146,7 +146,8 @@ final class AvroLogicalTypes {
     static final class Decimal extends AvroType {
 
         private static final Pattern FRACTION =
-                Pattern.compile("[+-]?(\\d++\\.\\d*+|\\.\\d++)([eE][+-]?\\d++)?| *+[+-]?\\d++([.,]\\d++)++ *+");
+                Pattern.compile(
+                        "[+-]?(\\d++\\.\\d*+|\\.\\d++)([eE][+-]?\\d++)?| *+[+-]?\\d++([.,]\\d++)++ *+");
 
         private final int precision;
         private final int scale;

@@ -1,10 +1,5 @@
 package io.taffrail.gateway.rest.v3;
 
-import java.util.UUID;
-import java.util.Objects;
-import java.util.Comparator;
-import java.util.stream.Stream;
-import java.math.BigInteger;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerSetting;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
@@ -21,14 +16,19 @@ import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
+import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Plans changes of settings by their effective values on every broker. For one request. */
@@ -72,7 +72,8 @@ final class ConfigPlans {
                 Map<Transition, List<Integer>> transitions = transitions(resource, name, after);
                 all.computeIfAbsent(resource, _ -> new ArrayList<>()).add(transitions);
                 List<Map<String, @Nullable Object>> effective = new ArrayList<>();
-                transitions.forEach((each, brokers) -> effective.add(json(each, topic == null ? brokers : List.of())));
+                transitions.forEach((each, brokers) ->
+                        effective.add(json(each, topic == null ? brokers : List.of())));
                 targets.add(
                         Plan.target(
                                 "resource_type", resource.type().name(),
@@ -92,10 +93,18 @@ final class ConfigPlans {
         List<UUID> topics =
                 brokers.isEmpty() || !each.mayDeleteRecords()
                         ? List.of()
-                        : inheritors(image.topics().stream(), each, brokers).map(TopicImage::id).toList();
+                        : inheritors(image.topics().stream(), each, brokers)
+                                .map(TopicImage::id)
+                                .toList();
         return Plan.target(
-                "name", each.name(), "before", each.before(), "after", each.after(),
-                "topics_hash", topics.isEmpty() ? null : Integer.toHexString(topics.hashCode()));
+                "name",
+                each.name(),
+                "before",
+                each.before(),
+                "after",
+                each.after(),
+                "topics_hash",
+                topics.isEmpty() ? null : Integer.toHexString(topics.hashCode()));
     }
 
     private @Nullable TopicImage topicOf(ConfigResource resource) {
@@ -198,7 +207,10 @@ final class ConfigPlans {
                                 Effect.note(each.precedence() + " takes precedence" + where + "."));
                     }
                     if (each.mayDeleteRecords()) {
-                        effects.addAll(topic == null ? inheritors(each, brokers) : losses(topic, each, brokers.getFirst()));
+                        effects.addAll(
+                                topic == null
+                                        ? inheritors(each, brokers)
+                                        : losses(topic, each, brokers.getFirst()));
                     }
                 });
             }
@@ -212,19 +224,31 @@ final class ConfigPlans {
     }
 
     private static boolean isLong(String value) {
-        return value.strip().matches("[+-]?\\d{1,19}") && new BigInteger(value.strip()).bitLength() < Long.SIZE;
+        return value.strip().matches("[+-]?\\d{1,19}")
+                && new BigInteger(value.strip()).bitLength() < Long.SIZE;
     }
 
     private List<Effect> losses(TopicImage topic, Transition change, int broker) {
         List<Effect> effects = new ArrayList<>();
         boolean beginsDeletion =
-                change.name().equals(TopicConfigs.CLEANUP_POLICY) && change.after().contains("delete") && !change.before().contains("delete");
+                change.name().equals(TopicConfigs.CLEANUP_POLICY)
+                        && change.after().contains("delete")
+                        && !change.before().contains("delete");
         if (beginsDeletion || change.name().equals(TopicConfigs.RETENTION_MS)) {
-            ConfigKey retention = Objects.requireNonNull(TopicConfigs.all().find(TopicConfigs.RETENTION_MS));
-            String text = beginsDeletion ? cluster.configs().onBroker(broker).topicValue(topic.name(), retention).value() : change.after();
+            ConfigKey retention =
+                    Objects.requireNonNull(TopicConfigs.all().find(TopicConfigs.RETENTION_MS));
+            String text =
+                    beginsDeletion
+                            ? cluster.configs()
+                                    .onBroker(broker)
+                                    .topicValue(topic.name(), retention)
+                                    .value()
+                            : change.after();
             long retentionMs = isLong(text) ? Long.parseLong(text.strip()) : -1;
             if (retentionMs >= 0) {
-                effects.add(Effect.ofExpiry(topic.name(), cluster.use().recordsOlderThan(topic, retentionMs)));
+                effects.add(
+                        Effect.ofExpiry(
+                                topic.name(), cluster.use().recordsOlderThan(topic, retentionMs)));
             }
         }
         effects.addAll(cluster.use().readers(cluster, topic.name()).effects());
@@ -232,16 +256,23 @@ final class ConfigPlans {
     }
 
     /** Those of the topics that have a replica on the brokers, and no override. */
-    private Stream<TopicImage> inheritors(Stream<TopicImage> topics, Transition change, List<Integer> brokers) {
+    private Stream<TopicImage> inheritors(
+            Stream<TopicImage> topics, Transition change, List<Integer> brokers) {
         String name = change.name().replaceFirst("^log\\.", "");
         return topics.filter(topic -> !topic.internal())
-                .filter(topic -> !image.configs(ConfigResource.topic(topic.name())).containsKey(name))
-                .filter(topic -> topic.partitions().stream().anyMatch(each -> brokers.stream().anyMatch(each::hasReplica)))
+                .filter(topic ->
+                        !image.configs(ConfigResource.topic(topic.name())).containsKey(name))
+                .filter(topic ->
+                        topic.partitions().stream()
+                                .anyMatch(each -> brokers.stream().anyMatch(each::hasReplica)))
                 .sorted(Comparator.comparing(TopicImage::name));
     }
 
     private List<Effect> inheritors(Transition change, List<Integer> brokers) {
-        List<String> names = inheritors(cluster.topics(image.clusterId()).stream(), change, brokers).map(TopicImage::name).toList();
+        List<String> names =
+                inheritors(cluster.topics(image.clusterId()).stream(), change, brokers)
+                        .map(TopicImage::name)
+                        .toList();
         List<Effect> effects = new ArrayList<>(Effect.ofReaders("topic", names));
         if (!cluster.caller().now().isUnlimited()) {
             effects.add(Effect.note("Topics that you may not describe are not listed."));

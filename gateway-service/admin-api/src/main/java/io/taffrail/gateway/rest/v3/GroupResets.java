@@ -95,8 +95,7 @@ public final class GroupResets {
         Map<Partition, Long> offsets = view.committed(group);
         List<Effect> effects = new ArrayList<>(List.of(Effect.ofGroupDeletion(group, offsets)));
         if (!cluster.caller().now().isUnlimited()) {
-            effects.add(
-                    Effect.HIDDEN_OFFSETS);
+            effects.add(Effect.HIDDEN_OFFSETS);
         }
         String token = new OffsetToken(offsets, Map.of()).toString();
         return Plan.of("delete_group", "consumer_group_id", group, "offsets", token)
@@ -144,7 +143,8 @@ public final class GroupResets {
         String text =
                 "This deletes the committed offsets of group %s in %s of %s."
                         .formatted(group.group(), Effect.count(targets.size(), "partition"), topic);
-        return new Plan("delete_offsets", targets).withEffects(() -> List.of(new Effect(text, true)));
+        return new Plan("delete_offsets", targets)
+                .withEffects(() -> List.of(new Effect(text, true)));
     }
 
     private static void refuseWhileActive(Description group) {

@@ -2,7 +2,6 @@ package io.taffrail.gateway.rest.queue;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
-import io.taffrail.plan.Effect;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
@@ -27,6 +26,7 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueResult;
@@ -256,7 +256,12 @@ public final class QueueAdministration {
         orProblem(services.metadata().image().access().queueDeletionObjection(topic, group));
         PlanRequest.of(call.request())
                 .confirm(
-                        () -> new Plan("delete_queue", List.of(target(found, group))).withEffects(() -> List.of(Effect.ofProgressDeletion("queue " + group, topic))),
+                        () ->
+                                new Plan("delete_queue", List.of(target(found, group)))
+                                        .withEffects(() ->
+                                                List.of(
+                                                        Effect.ofProgressDeletion(
+                                                                "queue " + group, topic))),
                         () -> {
                             if (all(call).contains(new WorkQueue.Listed(topic, group, true))) {
                                 orProblem(

@@ -46,9 +46,9 @@ public final class SubscribeQuery {
                 from(call, from, nowMs),
                 encoding(call, framing),
                 filter(call),
-onSlow(call),
-onReset(call),
-call.number("batch", batchMax, 1, BATCH_MAX),
+                onSlow(call),
+                onReset(call),
+                call.number("batch", batchMax, 1, BATCH_MAX),
                 call.query("limit") == null
                         ? SubscribeOptions.NO_LIMIT
                         : call.number("limit", 1, 1, Integer.MAX_VALUE),
@@ -67,7 +67,8 @@ call.number("batch", batchMax, 1, BATCH_MAX),
     }
 
     private static OnReset onReset(HttpCall call) {
-        return call.option("on_reset", OnReset.EARLIEST, OnReset::parse, "earliest, latest or close");
+        return call.option(
+                "on_reset", OnReset.EARLIEST, OnReset::parse, "earliest, latest or close");
     }
 
     /** What the reader sees of transactions: committed records, unless the query says otherwise. */

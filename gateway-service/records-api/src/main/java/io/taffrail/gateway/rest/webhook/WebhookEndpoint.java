@@ -2,7 +2,6 @@ package io.taffrail.gateway.rest.webhook;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
-import io.taffrail.plan.Effect;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
@@ -33,6 +32,7 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import java.io.IOException;
 import java.net.URI;
@@ -317,7 +317,12 @@ public final class WebhookEndpoint {
             }
             return;
         }
-        plan.confirm(() -> new Plan("delete_webhook", List.of(target(id, webhook))).withEffects(() -> List.of(Effect.ofProgressDeletion("webhook " + id.name(), id.topic()))));
+        plan.confirm(() ->
+                new Plan("delete_webhook", List.of(target(id, webhook)))
+                        .withEffects(() ->
+                                List.of(
+                                        Effect.ofProgressDeletion(
+                                                "webhook " + id.name(), id.topic()))));
         var _ = orProblem(definitions.delete(webhook, call.caller().caller()));
         call.empty(204);
     }

@@ -57,9 +57,13 @@ public final class ProduceEndpoint {
         boolean hasEnvelopes = NdjsonLines.hasEnvelopes(call);
         boolean isOneValue = !hasEnvelopes && !LINES.contains(call.mediaType());
         if (ProduceRequest.isTombstone(call)
-                && (!isOneValue || CsvRows.isRequested(call) || EventRequest.isBatch(call) || EventRequest.isEvent(call))) {
+                && (!isOneValue
+                        || CsvRows.isRequested(call)
+                        || EventRequest.isBatch(call)
+                        || EventRequest.isEvent(call))) {
             throw new ProblemException(
-                    Problem.badRequest("Kafka-Tombstone applies only to a single record without a body: omit it, or use \"value\":null with mode=record"));
+                    Problem.badRequest(
+                            "Kafka-Tombstone applies only to a single record without a body: omit it, or use \"value\":null with mode=record"));
         }
         TopicImage topic = topic(call, topicName);
         RequestKey key = key(call);

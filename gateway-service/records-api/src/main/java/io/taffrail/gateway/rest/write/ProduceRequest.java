@@ -199,7 +199,8 @@ public record ProduceRequest(
     public static boolean isTombstone(HttpCall call) {
         String value = call.header("Kafka-Tombstone");
         if (value != null && !value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
-            throw new ProblemException(Problem.badRequest("invalid Kafka-Tombstone " + value + ": use true or false"));
+            throw new ProblemException(
+                    Problem.badRequest("invalid Kafka-Tombstone " + value + ": use true or false"));
         }
         return "true".equalsIgnoreCase(value);
     }
