@@ -172,7 +172,7 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
     remove: (name) => api("DELETE", `/topics/${name}/table/k`),
   };
   const rebalancing = () => read(`${CLUSTER}/rebalance`, (each) => each.is_in_progress);
-  const settle = () => drain("DELETE").then(() => api("DELETE", `${CLUSTER}/rebalance`)).then(() => until("the end of all moves", async () => !(await rebalancing())));
+  const settle = () => drain("DELETE").then(() => request(url, "DELETE", `${CLUSTER}/rebalance`)).then(() => until("the end of all moves", async () => !(await rebalancing())));
   /** A topic whose new replica the throttle keeps from catching up. */
   const large = async (name) => {
     await settle();
@@ -237,7 +237,7 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       change: (name) => api("PATCH", topic(name), { partitions_count: 2 }),
     },
     "Table key": ofTableKey,
-    "Delete table key": { ...ofTableKey, open: () => press("Change k").then(() => dialog.getByLabel(/^Delete this key/).check()), change: undefined, remove: undefined },
+    "Delete table key": { ...ofTableKey, open: () => press("Change k").then(() => dialog.getByRole("checkbox").check()), change: undefined, remove: undefined },
     "Pause queue": { ...ofQueue, open: () => press("Pause"), state: (name) => read(queue(name), ({ paused }) => paused), change: (name) => api("PUT", queue(name), { configs: { "share.paused": true } }) },
     "Redrive queue": { ...ofQueue, open: () => press("Redrive"), state: (name) => read(queue(name), ({ ready }) => ready) },
     "Delete group": {
@@ -364,6 +364,8 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
       create: (name) => large(name).then(() => api("POST", `${CLUSTER}/rebalance`, { replication_factor: 2, throttle_bytes_per_second: 1000 })),
       path: () => "/reassign",
       isCached: true,
+      // A rebalance cannot start while a broker is down.
+      offline: (name) => large(`${name}l`).then(() => api("POST", `${CLUSTER}/rebalance`, { topics: [`${name}l`], replication_factor: 2, throttle_bytes_per_second: 1000 })),
       open: () => press("Cancel all moves"),
       state: rebalancing,
     },

@@ -153,7 +153,7 @@ for (const [title, run] of Object.entries({ ...RECORD_CHECKS, ...CHECKS, ...STAT
     console.log(`✓ ${title} (${Math.round(performance.now() - beganMs)} ms)`);
   } catch (failure) {
     const shown = (await dialog.allInnerTexts()).join(" ");
-    console.log(`✕ ${title}: ${failure.message.slice(0, 400)} [dialog: ${shown}]`.replace(/\s+/g, " "));
+    console.log(`✕ ${title}: ${failure.message.slice(0, 1_000)} [dialog: ${shown}]`.replace(/\s+/g, " "));
     process.exitCode = 1;
   }
 }

@@ -39,7 +39,7 @@ export function stateChecks({ page, url, spare, entries, api, tools: { created, 
 
   async function says(path, expected, forbidden) {
     await show({ path: () => path, isCached: true });
-    await until(`${path} to say ${expected}`, async () => expected.test(await words()));
+    await until(path, async () => expected.test(await words())).catch(async () => check(false, `${path} does not say ${expected}: ${await words()}`));
     const claim = forbidden.exec(await words());
     check(claim === null, `${path} says "${claim}"`);
   }
@@ -65,7 +65,7 @@ export function stateChecks({ page, url, spare, entries, api, tools: { created, 
     const owner = await created(entries["Revoke API key"]);
     await api("PUT", `${CLUSTER}/users/${owner}`, { password: USER.password });
     await says(`/security?user=${owner}`, /No API keys that you may list/, /No API keys(?! that)/);
-    await says("/groups?q=7000001", /that you may see/, /No consumer groups? (yet|matches)/);
+    await says("/groups?q=absent", /that you may see/, /No consumer groups? (yet|matches)/);
     const topic = await created(entries["Delete records"]);
     await says(`/topics/${topic}/groups`, /that you may see/, /Groups ?0|No consumer groups(?! that)/);
   };
@@ -94,7 +94,7 @@ export function stateChecks({ page, url, spare, entries, api, tools: { created, 
   };
   checks["Offline: no page shows something unknown as none"] = async () => {
     const name = prepared.get("pages");
-    await says(`/groups/${name}`, new RegExp(`${name}-1 0 .*unavailable`), /No committed offsets|no lag|Lag 0 records/);
+    await says(`/groups/${name}`, new RegExp(`${name}-1 1 .*unavailable`), /No committed offsets|no lag|Lag 0 records/);
     await says(`/topics/${name}/partitions`, /Size unknown/i, /Size 0/i);
     await says(`/topics/${name}/groups`, /offline partitions/, /Groups ?0/);
     await says("/", /Critical/, /Offline 0/i);

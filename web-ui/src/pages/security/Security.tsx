@@ -106,7 +106,7 @@ export function Security() {
         {acls.data !== undefined && (
           <AclList acls={acls.data} query={q} onQuery={(query) => show(selection, query, true)} onSelect={(acl) => show(namedBy(acl.principal))} clusterId={clusterId} mayChange={mayChange} onChanged={refresh} />
         )}
-        <Question key={user} user={user ?? ""} />
+        <Question key={`question ${user}`} user={user ?? ""} />
         {mayOnCluster(session, "DESCRIBE_CONFIGS") && <Quotas clusterId={clusterId} mayChange={mayOnCluster(session, "ALTER_CONFIGS")} />}
       </div>
       {isAdding && <PasswordDialog clusterId={clusterId} onClose={() => setAdding(false)} onDone={refresh} />}
