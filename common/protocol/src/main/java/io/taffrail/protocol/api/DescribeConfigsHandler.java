@@ -13,7 +13,9 @@ import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigResource;
@@ -55,8 +57,12 @@ public final class DescribeConfigsHandler implements ApiHandler {
         var request = exchange.request(DescribeConfigsRequestData.class);
         MetadataImage image = images.get();
         var response = new DescribeConfigsResponseData();
+        // Most resources have the same values. Sharing them keeps each within its reservation.
+        Map<DescribeConfigsResourceResult, DescribeConfigsResourceResult> shared = new HashMap<>();
         for (DescribeConfigsResource resource : request.resources()) {
-            response.results().add(describe(request, resource, image));
+            DescribeConfigsResult result = describe(request, resource, image);
+            result.configs().replaceAll(entry -> shared.computeIfAbsent(entry, first -> first));
+            response.results().add(result);
         }
         exchange.respond(response);
     }

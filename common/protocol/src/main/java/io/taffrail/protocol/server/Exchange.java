@@ -5,11 +5,14 @@ import io.netty.util.concurrent.EventExecutor;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.memory.WriteSource;
+import io.taffrail.protocol.errors.Refusal;
 import io.taffrail.protocol.wire.Api;
 import io.taffrail.protocol.wire.Requester;
 import java.net.InetSocketAddress;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -364,6 +367,22 @@ public final class Exchange {
             LOG.error("{} v{} failed", api.name(), version, failure);
             refuse("the request could not be processed");
         }
+    }
+
+    /**
+     * A response that reports the error for everything in the request. It is logged too, because
+     * many responses have no field for a message.
+     */
+    ApiMessage rejection(ApiException error) {
+        LOG.info("rejecting {} from {}: {}", api.name(), peer(), error.getMessage());
+        ApiMessage rejection =
+                ApiKeys.hasId(api.key())
+                        ? Refusal.of(ApiKeys.forId(api.key()), version, request, error)
+                        : null;
+        if (rejection == null) {
+            throw error;
+        }
+        return rejection;
     }
 
     /** Closes the connection: the request cannot be answered in a way the client understands. */

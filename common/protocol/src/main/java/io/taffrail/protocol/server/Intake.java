@@ -10,14 +10,8 @@ import io.taffrail.protocol.server.Reservations.Lease;
 import io.taffrail.protocol.wire.FrameReader;
 import io.taffrail.protocol.wire.MalformedFrame;
 import java.util.Objects;
-import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
-import org.apache.kafka.common.message.DescribeGroupsRequestData;
-import org.apache.kafka.common.message.ListGroupsRequestData;
-import org.apache.kafka.common.message.ListTransactionsRequestData;
-import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,9 +30,6 @@ final class Intake implements FrameReader.Gate {
 
     /** Disconnected clients may leave input of this many times the pool for socket buffers. */
     private static final int LEFT_INPUT_FACTOR = 4;
-
-    /** At most this many requests for a whole listing run at once. */
-    private static final int LISTINGS_MAX = 8;
 
     private final Connection connection;
     private final Channel channel;
@@ -176,12 +167,12 @@ final class Intake implements FrameReader.Gate {
         boolean isInternal = connection.isInternal();
         Parsed parsed;
         try {
+            long heapBytesMax = memory.heapBytes() / REQUEST_HEAP_DIVISOR;
             parsed =
-                    parser.parse(
-                            frame,
-                            isInternal
-                                    ? Long.MAX_VALUE
-                                    : memory.heapBytes() / REQUEST_HEAP_DIVISOR);
+                    isInternal
+                            ? parser.parse(frame)
+                            : ResponseSizes.limited(
+                                    parser.parse(frame, heapBytesMax), heapBytesMax);
         } catch (MalformedFrame malformed) {
             dropHeld();
             connection.refuse(malformed.getMessage());
@@ -199,17 +190,12 @@ final class Intake implements FrameReader.Gate {
             }
             return;
         }
-        if (!isInternal && mayHaveLargeResponse(parsed) && !hasResponseRoom()) {
+        if (!isInternal && ResponseSizes.mayBeLarge(parsed) && !hasResponseRoom()) {
             return;
         }
         SharedPool pool = memory.pool(isInternal ? Use.INTERNAL_DECODED : Use.DECODED_REQUESTS);
-        Lease heapLease =
-                heap.take(
-                        pool,
-                        parsed.heapBytes()
-                                + (!isInternal && isListing(parsed.request())
-                                        ? pool.bytesMax() / LISTINGS_MAX
-                                        : 0));
+        long responseBytes = isInternal ? 0 : ResponseSizes.reservedBytes(parsed, pool.bytesMax());
+        Lease heapLease = heap.take(pool, parsed.heapBytes() + responseBytes);
         if (heapLease != null) {
             Lease lease = Objects.requireNonNull(frameLease);
             held = null;
@@ -228,50 +214,6 @@ final class Intake implements FrameReader.Gate {
         boolean isPooled = leases.frame().isPooled();
         connection.handle(
                 parsed, isPooled ? new LeasedFrame(frame, leases.frame()) : frame, leases);
-    }
-
-    /** A small request whose response a coordinator computes later, and which can be very large. */
-    private static boolean isListing(ApiMessage request) {
-        return switch (request) {
-            case OffsetFetchRequestData fetch ->
-                    fetch.topics() == null
-                            || fetch.groups().stream().anyMatch(group -> group.topics() == null);
-            case DescribeGroupsRequestData _,
-                    ConsumerGroupDescribeRequestData _,
-                    ListGroupsRequestData _,
-                    ListTransactionsRequestData _ ->
-                    true;
-            default -> false;
-        };
-    }
-
-    private static boolean mayHaveLargeResponse(Parsed parsed) {
-        short key = parsed.api().key();
-        if (key == ApiKeys.FETCH.id) {
-            // The handler shortens the response of a fetch that lists few partitions.
-            return parsed.heapBytes() > Reservations.OWN_BYTES || parsed.version() < 4;
-        }
-        if (RequestParser.hasRecords(key) || !ApiKeys.hasId(key)) {
-            return !RequestParser.hasRecords(key);
-        }
-        return switch (ApiKeys.forId(key)) {
-            case API_VERSIONS,
-                    SASL_HANDSHAKE,
-                    SASL_AUTHENTICATE,
-                    HEARTBEAT,
-                    CONSUMER_GROUP_HEARTBEAT,
-                    JOIN_GROUP,
-                    SYNC_GROUP,
-                    LEAVE_GROUP,
-                    OFFSET_COMMIT,
-                    TXN_OFFSET_COMMIT,
-                    INIT_PRODUCER_ID,
-                    ADD_PARTITIONS_TO_TXN,
-                    ADD_OFFSETS_TO_TXN,
-                    END_TXN ->
-                    false;
-            default -> true;
-        };
     }
 
     /** A response's size is not known in advance, so requests wait while the pool is full. */

@@ -3,12 +3,12 @@ package io.taffrail.protocol.server;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.ReferenceCountUtil;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.memory.NodeMemory.Use;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.wire.FrameWriter;
 import java.util.List;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
@@ -19,6 +19,9 @@ final class Outbound {
 
     /** With TLS, records pass through memory: a piece of the file, and that piece encrypted. */
     private static final int ENCRYPTED_PIECES_BYTES = 128 * 1024;
+
+    /** A larger response is counted before it is encoded, so that other threads see it at once. */
+    private static final int UNCOUNTED_BYTES_MAX = 1024 * 1024;
 
     private final Channel channel;
     private final NodeMemory memory;
@@ -42,22 +45,17 @@ final class Outbound {
         if (chargedBytes == 0) {
             pool = memory.pool(isInternal ? Use.INTERNAL_RESPONSES : Use.RESPONSES);
         }
-        boolean mayCopy = pool.freeBytes() > pool.bytesMax() / 2;
-        List<Object> parts =
-                FrameWriter.response(
-                        channel.alloc(),
-                        exchange.api(),
-                        exchange.version(),
-                        exchange.correlationId(),
-                        response,
-                        mayCopy);
-        boolean isCopied = parts.size() > 1 && channel.pipeline().get(SslHandler.class) != null;
-        long bytes = FrameWriter.memoryOf(parts) + (isCopied ? ENCRYPTED_PIECES_BYTES : 0);
-        // Responses that were computed at the same time all passed the check for room.
-        if (!isInternal && bytes > Reservations.OWN_BYTES && pool.freeBytes() < -pool.bytesMax()) {
-            parts.forEach(ReferenceCountUtil::release);
+        List<Object> parts;
+        try {
+            parts = encode(exchange, response, isInternal);
+        } catch (PolicyViolationException tooLarge) {
+            parts = encode(exchange, exchange.rejection(tooLarge), isInternal);
+        }
+        if (parts.isEmpty()) {
             return false;
         }
+        boolean isCopied = parts.size() > 1 && channel.pipeline().get(SslHandler.class) != null;
+        long bytes = FrameWriter.memoryOf(parts) + (isCopied ? ENCRYPTED_PIECES_BYTES : 0);
         unsentBytes += bytes;
         int last = parts.size() - 1;
         for (int i = 0; i < last; i++) {
@@ -78,7 +76,34 @@ final class Outbound {
         return true;
     }
 
-    /** What the socket accepts at once never touches the pool. */
+    private List<Object> encode(Exchange exchange, ApiMessage response, boolean isInternal) {
+        return FrameWriter.response(
+                channel.alloc(),
+                exchange.api(),
+                exchange.version(),
+                exchange.correlationId(),
+                response,
+                pool.freeBytes() > pool.bytesMax() / 2,
+                bytes -> isInternal || bytes <= Reservations.OWN_BYTES || reserve(bytes));
+    }
+
+    /** Responses that were computed at the same time all passed the check for room. */
+    private boolean reserve(long bytes) {
+        long bytesMax = 2 * pool.bytesMax();
+        if (bytes > bytesMax) {
+            throw ResponseSizes.tooLarge(bytes, bytesMax);
+        }
+        if (pool.takenBytes() > bytesMax) {
+            return false;
+        }
+        if (bytes > UNCOUNTED_BYTES_MAX) {
+            chargedBytes += bytes;
+            pool.add(bytes);
+        }
+        return true;
+    }
+
+    /** A small response that the socket accepts at once never touches the pool. */
     void flush() {
         channel.flush();
         charge();

@@ -36,7 +36,12 @@ final class RequestParser {
             @Nullable String clientId,
             ApiMessage request,
             ApiHandler handler,
-            long heapBytes) {}
+            long heapBytes) {
+
+        Parsed withHandler(ApiHandler other) {
+            return new Parsed(api, version, correlationId, clientId, request, other, heapBytes);
+        }
+    }
 
     RequestParser(ApiRouter router, int controlRequestBytesMax) {
         this.router = router;

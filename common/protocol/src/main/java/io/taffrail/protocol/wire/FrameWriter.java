@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -59,6 +60,7 @@ public final class FrameWriter implements Writable {
      * The parts of a response frame, in order: each a ByteBuf or a file region.
      *
      * @param mayCopy whether small file regions may be read into memory
+     * @param hasRoom gets the size of the buffer before it is allocated; false returns no parts
      */
     public static List<Object> response(
             ByteBufAllocator allocator,
@@ -66,10 +68,17 @@ public final class FrameWriter implements Writable {
             short version,
             int correlationId,
             ApiMessage response,
-            boolean mayCopy) {
+            boolean mayCopy,
+            LongPredicate hasRoom) {
         var header = new ResponseHeaderData().setCorrelationId(correlationId);
         return frame(
-                allocator, header, api.responseHeaderVersion(version), response, version, mayCopy);
+                allocator,
+                header,
+                api.responseHeaderVersion(version),
+                response,
+                version,
+                mayCopy,
+                hasRoom);
     }
 
     /** The parts of a request frame, in order: each a ByteBuf or a file region. */
@@ -86,7 +95,14 @@ public final class FrameWriter implements Writable {
                         .setRequestApiVersion(version)
                         .setCorrelationId(correlationId)
                         .setClientId(clientId);
-        return frame(allocator, header, api.requestHeaderVersion(version), request, version, true);
+        return frame(
+                allocator,
+                header,
+                api.requestHeaderVersion(version),
+                request,
+                version,
+                true,
+                _ -> true);
     }
 
     private static List<Object> frame(
@@ -95,12 +111,17 @@ public final class FrameWriter implements Writable {
             short headerVersion,
             Message body,
             short version,
-            boolean mayCopy) {
+            boolean mayCopy,
+            LongPredicate hasRoom) {
         var cache = new ObjectSerializationCache();
         var size = new MessageSizeAccumulator();
         header.addSize(size, cache, headerVersion);
         body.addSize(size, cache, version);
-        var writer = new FrameWriter(allocator, 4 + size.sizeExcludingZeroCopy(), mayCopy);
+        int bufferBytes = Integer.BYTES + size.sizeExcludingZeroCopy();
+        if (!hasRoom.test(Integer.toUnsignedLong(bufferBytes))) {
+            return List.of();
+        }
+        var writer = new FrameWriter(allocator, bufferBytes, mayCopy);
         try {
             writer.buffer.writeInt(size.totalSize());
             header.write(writer, cache, headerVersion);

@@ -35,11 +35,11 @@ final class OneNode {
                                 router, () -> new ApiVersionsHandler.Features(-1, List.of()))));
     }
 
-    private interface Answer {
+    interface Answer {
         ApiMessage to(Exchange exchange);
     }
 
-    private static ApiHandler handler(ApiRange range, Answer answer) {
+    static ApiHandler handler(ApiRange range, Answer answer) {
         return new ApiHandler() {
             @Override
             public ApiRange range() {

@@ -51,7 +51,8 @@ class FrameWriterTest {
                             (short) 12,
                             77,
                             response,
-                            true);
+                            true,
+                            _ -> true);
             assertThat(parts).filteredOn(part -> part instanceof FileRegion).hasSize(2);
             ByteBuffer frame = join(parts, content);
 
