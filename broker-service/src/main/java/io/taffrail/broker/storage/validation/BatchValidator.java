@@ -235,7 +235,9 @@ public final class BatchValidator {
             }
         } catch (CorruptBatchException e) {
             faults = null;
-            return invalid(e.getMessage());
+            return new Rejected(
+                    e.isTooLarge() ? Rejection.MESSAGE_TOO_LARGE : Rejection.INVALID_RECORD,
+                    String.valueOf(e.getMessage()));
         }
         if (faults != null) {
             return faults.rejected();
@@ -341,7 +343,7 @@ public final class BatchValidator {
         return maxTimestampDelta;
     }
 
-    private static Rejected invalid(@Nullable String message) {
-        return new Rejected(Rejection.INVALID_RECORD, String.valueOf(message));
+    private static Rejected invalid(String message) {
+        return new Rejected(Rejection.INVALID_RECORD, message);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.broker.storage.HeapLimits;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.fault.Rejection;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -26,8 +27,9 @@ class HeapLimitsTest {
     @EnumSource(names = {"GZIP", "SNAPPY", "LZ4", "ZSTD"})
     void aCompressedRecordMayTakeASixteenthOfTheHeap(Compression codec) {
         assertThat(validate(codec, 30, 99_000, LogConfig.DEFAULT)).isNull();
-        assertThat(validate(codec, 1, 100_000, LogConfig.DEFAULT).message())
-                .contains("allows 100000", "TAFFRAIL_HEAP");
+        Rejected rejected = validate(codec, 1, 100_000, LogConfig.DEFAULT);
+        assertThat(rejected.reason()).isEqualTo(Rejection.MESSAGE_TOO_LARGE);
+        assertThat(rejected.message()).contains("allows 100000", "TAFFRAIL_HEAP");
     }
 
     @Test

@@ -150,8 +150,14 @@ public final class BatchReader implements AutoCloseable {
             throw corrupt("the batch is truncated");
         }
         int length = varint(limit);
-        if (length < RECORD_BYTES_MIN - 1 || length > recordBytesMax) {
-            throw corrupt("record length " + length + " is not from 6 to " + recordBytesMax);
+        if (length < RECORD_BYTES_MIN - 1) {
+            throw corrupt("record length " + length + " is below the minimum of 6");
+        }
+        // An uncompressed record that exceeds its batch is corrupt, whatever its length.
+        if (length > recordBytesMax && (stream != null || length <= limit - at)) {
+            throw CorruptBatchException.tooLarge(
+                    "record %d has %d bytes, but the limit is %d: send smaller records"
+                            .formatted(recordsRead, length, recordBytesMax));
         }
         if (stream != null && length > bufferedBytesMax) {
             throw CorruptBatchException.tooLarge("record " + recordsRead, length, bufferedBytesMax);
@@ -274,8 +280,7 @@ public final class BatchReader implements AutoCloseable {
                 limit += count;
                 decompressedBytes += count;
                 if (decompressedBytes > decompressedBytesMax) {
-                    String remedy = decompressedBytesMax + " bytes: send smaller batches";
-                    throw corrupt("the batch decompresses to more than " + remedy);
+                    throw CorruptBatchException.batchTooLarge(decompressedBytesMax);
                 }
             }
         } catch (IOException | RuntimeException e) {

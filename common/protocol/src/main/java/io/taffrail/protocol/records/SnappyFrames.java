@@ -38,10 +38,7 @@ final class SnappyFrames {
             long blockBytes = unpackedLength(body, at, at + chunkBytes);
             unpackedBytes += blockBytes;
             if (unpackedBytes > unpackedBytesMax) {
-                throw new CorruptBatchException(
-                        "the batch decompresses to more than "
-                                + unpackedBytesMax
-                                + " bytes: send smaller batches");
+                throw CorruptBatchException.batchTooLarge(unpackedBytesMax);
             }
             if (blockBytes > blockBytesMax) {
                 throw CorruptBatchException.tooLarge("a snappy block", blockBytes, blockBytesMax);
