@@ -1,8 +1,8 @@
 package io.taffrail.protocol.legacy;
 
-import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -19,27 +19,21 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 final class LegacyAnswer implements ApiMessage {
 
     private final short apiKey;
-    private ByteBuffer body;
+    private final Body body;
 
-    /** Writes a body, which cannot fail: it goes to memory. */
+    /** Is called twice: for the size, and to write into the frame without a copy on the heap. */
     @FunctionalInterface
     interface Body {
         void writeTo(DataOutputStream out) throws IOException;
     }
 
-    private LegacyAnswer(short apiKey, ByteBuffer body) {
+    private LegacyAnswer(short apiKey, Body body) {
         this.apiKey = apiKey;
         this.body = body;
     }
 
     static LegacyAnswer of(short apiKey, Body body) {
-        var bytes = new ByteArrayOutputStream();
-        try {
-            body.writeTo(new DataOutputStream(bytes));
-        } catch (IOException e) {
-            throw new UncheckedIOException("writing to memory failed", e);
-        }
-        return new LegacyAnswer(apiKey, ByteBuffer.wrap(bytes.toByteArray()));
+        return new LegacyAnswer(apiKey, body);
     }
 
     /** A string: its length as an int16, and UTF-8. */
@@ -58,8 +52,15 @@ final class LegacyAnswer implements ApiMessage {
                 : code;
     }
 
-    ByteBuffer body() {
-        return body.duplicate();
+    /** Returns the number of bytes. */
+    private int writeTo(OutputStream target) {
+        var out = new DataOutputStream(target);
+        try {
+            body.writeTo(out);
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory failed", e);
+        }
+        return out.size();
     }
 
     @Override
@@ -80,17 +81,28 @@ final class LegacyAnswer implements ApiMessage {
     @Override
     public void addSize(
             MessageSizeAccumulator size, ObjectSerializationCache cache, short version) {
-        size.addBytes(body.remaining());
+        size.addBytes(writeTo(OutputStream.nullOutputStream()));
     }
 
     @Override
     public void write(Writable out, ObjectSerializationCache cache, short version) {
-        out.writeByteBuffer(body());
+        writeTo(
+                new OutputStream() {
+                    @Override
+                    public void write(int value) {
+                        out.writeByte((byte) value);
+                    }
+
+                    @Override
+                    public void write(byte[] bytes, int offset, int length) {
+                        out.writeByteBuffer(ByteBuffer.wrap(bytes, offset, length));
+                    }
+                });
     }
 
     @Override
     public void read(Readable in, short version) {
-        body = in.readByteBuffer(in.remaining());
+        throw new IllegalStateException("a response in a removed version is only written");
     }
 
     @Override
@@ -100,6 +112,6 @@ final class LegacyAnswer implements ApiMessage {
 
     @Override
     public Message duplicate() {
-        return new LegacyAnswer(apiKey, body());
+        return new LegacyAnswer(apiKey, body);
     }
 }

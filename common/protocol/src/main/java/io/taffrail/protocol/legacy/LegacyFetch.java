@@ -1,6 +1,7 @@
 package io.taffrail.protocol.legacy;
 
 import io.netty.buffer.Unpooled;
+import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.MessageSetWriter;
 import io.taffrail.protocol.records.MessageSetWriter.Messages;
@@ -14,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
@@ -27,6 +29,8 @@ import org.apache.kafka.common.protocol.Readable;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Fetch 0–3, as version 4: batches become messages, of magic 0 for versions 0 and 1 and of magic 1
@@ -38,12 +42,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class LegacyFetch implements ApiHandler {
 
+    private static final Logger LOG = LoggerFactory.getLogger(LegacyFetch.class);
+
     private static final short OLDEST = 4;
     private static final int ANSWER_BYTES_MAX = 8 << 20;
     private static final int SHARE_BYTES_MIN = 64 << 10;
     private static final int MAX_BYTES_FROM = 3;
 
+    /** Each network thread may hold a batch three times: stored, decompressed and converted. */
+    static final int BATCH_BYTES_MAX =
+            Math.clamp(NodeMemory.OF_PROCESS.heapBytes() / 24, ANSWER_BYTES_MAX, Integer.MAX_VALUE);
+
     private final ApiHandler handler;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     LegacyFetch(ApiHandler handler) {
         this.handler = handler;
@@ -109,7 +120,7 @@ final class LegacyFetch implements ApiHandler {
     private record Place(String topic, int partition) {}
 
     /** The conversion of one answer. */
-    private static final class Form {
+    private final class Form {
         private final Map<Place, FetchPartition> asks = new HashMap<>();
         private final MessageSetWriter messages;
         private int leftBytes;
@@ -123,7 +134,7 @@ final class LegacyFetch implements ApiHandler {
                     asks.put(new Place(topic.topic(), partition.partition()), partition);
                 }
             }
-            this.messages = new MessageSetWriter(version < 2 ? 0 : 1);
+            this.messages = new MessageSetWriter(version < 2 ? 0 : 1, BATCH_BYTES_MAX);
             this.leftBytes = request.maxBytes();
         }
 
@@ -133,14 +144,19 @@ final class LegacyFetch implements ApiHandler {
                     FetchPartition asked =
                             asks.get(new Place(topic.topic(), data.partitionIndex()));
                     if (data.errorCode() == Errors.NONE.code() && asked != null) {
-                        convert(data, asked);
+                        convert(topic.topic(), data, asked);
                     }
                     hasNews |= data.errorCode() != Errors.NONE.code();
                 }
             }
         }
 
-        private void convert(PartitionData data, FetchPartition asked) {
+        private void convert(String topic, PartitionData data, FetchPartition asked) {
+            // Only a single batch exceeds the size of a response.
+            if (data.records() != null && data.records().sizeInBytes() > BATCH_BYTES_MAX) {
+                rejectAsTooLarge(topic, data, asked);
+                return;
+            }
             try {
                 Messages shown =
                         messages.write(
@@ -157,10 +173,28 @@ final class LegacyFetch implements ApiHandler {
                     hasMoved = true;
                     asked.setFetchOffset(shown.nextOffset());
                 }
-            } catch (CorruptBatchException corrupt) {
-                data.setErrorCode(Errors.CORRUPT_MESSAGE.code()).setRecords(MemoryRecords.EMPTY);
+            } catch (CorruptBatchException unreadable) {
+                if (unreadable.isTooLarge()) {
+                    rejectAsTooLarge(topic, data, asked);
+                } else {
+                    data.setErrorCode(Errors.CORRUPT_MESSAGE.code())
+                            .setRecords(MemoryRecords.EMPTY);
+                }
             }
         }
+    }
+
+    /** The response has no field for a message. The client retries, so the log has it only once. */
+    private void rejectAsTooLarge(String topic, PartitionData data, FetchPartition asked) {
+        if (hasWarned.compareAndSet(false, true)) {
+            LOG.warn(
+                    "cannot convert offset {} of {}-{} for a consumer that uses Fetch v0 to v3: its batch or record exceeds {} bytes; upgrade the consumer, or increase TAFFRAIL_HEAP",
+                    asked.fetchOffset(),
+                    topic,
+                    data.partitionIndex(),
+                    BATCH_BYTES_MAX);
+        }
+        data.setErrorCode(Errors.MESSAGE_TOO_LARGE.code()).setRecords(MemoryRecords.EMPTY);
     }
 
     /** The batches, read from their file where they still lie there. */

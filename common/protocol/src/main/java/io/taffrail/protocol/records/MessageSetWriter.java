@@ -16,6 +16,7 @@ public final class MessageSetWriter {
     private static final long BATCH_BYTES_MAX = 256L << 20;
 
     private final byte magic;
+    private final int decompressedBytesMax;
     private final CRC32 crc = new CRC32();
 
     /**
@@ -27,8 +28,10 @@ public final class MessageSetWriter {
 
     /**
      * @param magic 0 or 1
+     * @param decompressedBytesMax the limit for one record of a compressed batch
      */
-    public MessageSetWriter(int magic) {
+    public MessageSetWriter(int magic, int decompressedBytesMax) {
+        this.decompressedBytesMax = decompressedBytesMax;
         this.magic = (byte) magic;
     }
 
@@ -44,7 +47,8 @@ public final class MessageSetWriter {
         int bytesFirst = Math.min(1024, batches.remaining());
         var set = new Set(ByteBuffer.allocate(bytesFirst), fromOffset, bytesMax, atLeastOne);
         var header = new BatchHeader();
-        try (var reader = new BatchReader(RECORD_BYTES_MAX, BATCH_BYTES_MAX)) {
+        try (var reader =
+                new BatchReader(RECORD_BYTES_MAX, BATCH_BYTES_MAX, decompressedBytesMax)) {
             int at = batches.position();
             while (!set.isFull && batches.limit() - at >= BatchHeader.SIZE_BYTES) {
                 header.wrap(batches, at);
@@ -53,9 +57,17 @@ public final class MessageSetWriter {
                 if (isTorn) {
                     break;
                 }
-                // Checks that the size is at least that of a header.
-                reader.open(batches, at);
-                set.add(reader, header);
+                try {
+                    // Checks that the size is at least that of a header.
+                    reader.open(batches, at);
+                    set.add(reader, header);
+                } catch (CorruptBatchException unreadable) {
+                    if (!unreadable.isTooLarge() || set.bytes.position() == 0) {
+                        throw unreadable;
+                    }
+                    // The consumer gets the records before it, and the error with its next fetch.
+                    break;
+                }
                 at += sizeBytes;
             }
         }

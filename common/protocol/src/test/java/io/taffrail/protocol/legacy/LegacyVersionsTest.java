@@ -13,6 +13,7 @@ import io.taffrail.protocol.server.Exchange;
 import io.taffrail.protocol.server.RequestObserver;
 import io.taffrail.protocol.server.ServerConfig;
 import io.taffrail.protocol.server.WireServer;
+import io.taffrail.protocol.wire.RegionRecords;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -35,6 +36,7 @@ import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceRespo
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterEach;
@@ -133,7 +135,7 @@ class LegacyVersionsTest {
         return response;
     }
 
-    /** A log that begins with a marker at 10, and a record at 11. */
+    /** A log that begins with a marker at 10, a record at 11, and a huge batch at 12. */
     private ApiMessage fetched(ApiMessage request) {
         long offset =
                 ((FetchRequestData) request).topics().get(0).partitions().get(0).fetchOffset();
@@ -141,6 +143,9 @@ class LegacyVersionsTest {
         var data = new PartitionData().setPartitionIndex(3).setHighWatermark(12);
         if (offset < 10) {
             data.setErrorCode((short) 1).setRecords(MemoryRecords.EMPTY);
+        } else if (offset == 12) {
+            // Without a file: it must not be read.
+            data.setRecords(new RegionRecords(() -> null, 0, LegacyFetch.BATCH_BYTES_MAX + 1));
         } else {
             data.setRecords(MemoryRecords.readableRecords(offset == 10 ? marker : batch));
         }
@@ -298,6 +303,17 @@ class LegacyVersionsTest {
             assertThat(set.getLong()).isEqualTo(11);
         }
         assertThat(fetchOffsets).containsExactly(10L, 11L);
+    }
+
+    @Test
+    void aBatchThatIsTooLargeToConvertFailsOnlyItsPartition() throws Exception {
+        try (var client = new OldClient(server.port())) {
+            fetch(client, 1, 12);
+            assertThat(records(client.receive(), 1, Errors.MESSAGE_TOO_LARGE.code()).hasRemaining())
+                    .isFalse();
+            fetch(client, 1, 11);
+            assertThat(records(client.receive(), 1, 0).getLong()).isEqualTo(11);
+        }
     }
 
     @Test

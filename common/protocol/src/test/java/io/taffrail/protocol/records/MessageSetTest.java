@@ -227,7 +227,7 @@ class MessageSetTest {
 
     private static MessageSetWriter.Messages write(int magic, long from, int bytesMax)
             throws CorruptBatchException {
-        return new MessageSetWriter(magic).write(log(), from, bytesMax, true);
+        return new MessageSetWriter(magic, 1 << 20).write(log(), from, bytesMax, true);
     }
 
     @Test
@@ -256,7 +256,7 @@ class MessageSetTest {
         writer.append(1, null, utf8("v"), List.of());
         ByteBuffer batch = writer.build();
         new BatchHeader().wrap(batch, 0).stampLogAppendTime(77);
-        ByteBuffer bytes = new MessageSetWriter(1).write(batch, 0, 1000, true).bytes();
+        ByteBuffer bytes = new MessageSetWriter(1, 1 << 20).write(batch, 0, 1000, true).bytes();
         var read = MemoryRecords.readableRecords(bytes).batches().iterator().next();
         assertThat(read.timestampType())
                 .isEqualTo(org.apache.kafka.common.record.TimestampType.LOG_APPEND_TIME);
@@ -275,7 +275,7 @@ class MessageSetTest {
         var one = write(1, 0, 1);
         assertThat(lines(one.bytes())).containsExactly("0 1000 k0 v0");
         assertThat(one.nextOffset()).isEqualTo(1);
-        var none = new MessageSetWriter(1).write(log(), 0, 1, false);
+        var none = new MessageSetWriter(1, 1 << 20).write(log(), 0, 1, false);
         assertThat(none.bytes().remaining()).isZero();
         assertThat(none.nextOffset()).isZero();
     }
@@ -290,7 +290,7 @@ class MessageSetTest {
                 marker.put(log.slice(at, header.sizeInBytes()));
             }
         }
-        var messages = new MessageSetWriter(1).write(marker.flip(), 10, 1 << 20, true);
+        var messages = new MessageSetWriter(1, 1 << 20).write(marker.flip(), 10, 1 << 20, true);
         assertThat(messages.bytes().hasRemaining()).isFalse();
         assertThat(messages.nextOffset()).isEqualTo(11);
     }
@@ -298,8 +298,24 @@ class MessageSetTest {
     @Test
     void aTornBatchIsLeftForTheNextTime() throws Exception {
         ByteBuffer log = log();
-        var torn = new MessageSetWriter(1).write(log.limit(log.limit() - 1), 0, 1 << 20, true);
+        var torn =
+                new MessageSetWriter(1, 1 << 20)
+                        .write(log.limit(log.limit() - 1), 0, 1 << 20, true);
         assertThat(lines(torn.bytes())).hasSize(10);
         assertThat(torn.nextOffset()).isEqualTo(11);
+    }
+
+    @Test
+    void theRecordsBeforeOneThatDecompressesBeyondTheLimitAreConverted() throws Exception {
+        var writer = new BatchWriter(io.taffrail.protocol.records.Compression.GZIP, 1 << 20);
+        writer.append(5, null, new byte[10], List.of());
+        writer.append(5, null, new byte[2_000], List.of());
+        ByteBuffer batch = writer.build();
+        var messages = new MessageSetWriter(1, 1_000);
+
+        assertThat(messages.write(batch, 0, 1 << 20, true).nextOffset()).isEqualTo(1);
+        assertThatThrownBy(() -> messages.write(batch, 1, 1 << 20, true))
+                .isInstanceOfSatisfying(
+                        CorruptBatchException.class, e -> assertThat(e.isTooLarge()).isTrue());
     }
 }
