@@ -52,7 +52,7 @@ class OverloadTest {
 
     /** The pools that hold nothing once the heavy clients are gone, save for the steady load. */
     private static final String TRANSIENT_POOLS =
-            "produce_(small|medium|large)|other_requests|decoded_requests|responses|socket_buffers";
+            "produce_(small|medium|large)|(other|partial)_requests|decoded_requests|responses|socket_buffers";
 
     private static LocalCluster cluster;
 

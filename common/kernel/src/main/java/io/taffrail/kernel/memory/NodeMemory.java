@@ -27,6 +27,7 @@ public final class NodeMemory {
         PRODUCE_MEDIUM(0, 10),
         PRODUCE_LARGE(0, 8),
         OTHER_REQUESTS(0, 32),
+        PARTIAL_REQUESTS(0, 8),
         DECODED_REQUESTS(10, 0),
         RESPONSES(4, 8),
         SOCKET_BUFFERS(0, 32),
@@ -56,6 +57,7 @@ public final class NodeMemory {
 
     private final long heapBytes;
     private final Map<Use, SharedPool> pools = new EnumMap<>(Use.class);
+    private final Map<Use, SharedPool> slowShares = new EnumMap<>(Use.class);
 
     public NodeMemory(long heapBytes, long directBytes) {
         this.heapBytes = heapBytes;
@@ -64,6 +66,7 @@ public final class NodeMemory {
             long ofDirect =
                     use.directDivisor == 0 ? Long.MAX_VALUE : directBytes / use.directDivisor;
             pools.put(use, new SharedPool(Math.min(ofHeap, ofDirect)));
+            slowShares.put(use, new SharedPool(Math.min(ofHeap, ofDirect) / 2));
         }
     }
 
@@ -84,11 +87,16 @@ public final class NodeMemory {
         return Objects.requireNonNull(pools.get(use));
     }
 
+    /** Limits how much of a pool slowly arriving requests may reserve. It adds no memory. */
+    public SharedPool slowShare(Use use) {
+        return Objects.requireNonNull(slowShares.get(use));
+    }
+
     /** Requests of different sizes have separate pools, so that small ones never wait for large. */
-    public SharedPool producePool(int requestBytes) {
+    public static Use ofProduce(int requestBytes) {
         if (requestBytes <= SMALL_BYTES) {
-            return pool(Use.PRODUCE_SMALL);
+            return Use.PRODUCE_SMALL;
         }
-        return pool(requestBytes <= MEDIUM_BYTES ? Use.PRODUCE_MEDIUM : Use.PRODUCE_LARGE);
+        return requestBytes <= MEDIUM_BYTES ? Use.PRODUCE_MEDIUM : Use.PRODUCE_LARGE;
     }
 }

@@ -92,7 +92,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.signIn = new SignIn(this, asked, access, notices, clock);
         this.intake = new Intake(this, channel, parser, config.memory());
         this.outbound = new Outbound(channel, config.memory(), this::onDrained);
-        this.stalls = new StallWatch(this, intake, outbound);
+        this.stalls = new StallWatch(this, intake.frameMemory(), outbound);
         this.frames =
                 new FrameReader(
                         RequestParser.HEADER_BYTES_MIN,

@@ -9,16 +9,14 @@ import io.taffrail.protocol.server.RequestParser.Parsed;
 import io.taffrail.protocol.server.Reservations.Lease;
 import io.taffrail.protocol.wire.FrameReader;
 import io.taffrail.protocol.wire.MalformedFrame;
-import java.util.Objects;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reserves the memory of a connection's next request: its frame before that is read, and its heap
- * before it is handled. A request is admitted only when it can run, and is then read to its end, so
- * a throttled or blocked connection holds nothing but the input of its last read. Owned by the
- * event loop.
+ * Reserves the memory of a connection's next request: its frame while that is read, and its heap
+ * before it is handled. A request is admitted only when it can run, so a throttled or blocked
+ * connection holds nothing but the input of its last read. Owned by the event loop.
  */
 final class Intake implements FrameReader.Gate {
 
@@ -35,12 +33,9 @@ final class Intake implements FrameReader.Gate {
     private final Channel channel;
     private final RequestParser parser;
     private final NodeMemory memory;
-    private final Reservations frames;
+    private final FrameMemory frameMemory;
     private final Reservations heap;
     private final Runnable onResponseRoom = this::onResponseRoom;
-
-    /** Of the frame that is arriving, or that waits to be handled. */
-    private @Nullable Lease frameLease;
 
     private @Nullable ByteBuf held;
     private boolean awaitsResponseRoom;
@@ -65,14 +60,14 @@ final class Intake implements FrameReader.Gate {
         this.channel = channel;
         this.parser = parser;
         this.memory = memory;
-        this.frames = new Reservations(channel.eventLoop(), this::resume);
+        this.frameMemory = new FrameMemory(memory, channel.eventLoop(), this::resume);
         this.heap = new Reservations(channel.eventLoop(), this::resume);
         channel.config().setRecvByteBufAllocator(new CappedReads(this::readBytesMax));
     }
 
     private int readBytesMax() {
         return memory.pool(Use.SOCKET_BUFFERS).isExhausted()
-                ? Math.max(SHORT_READ_BYTES, connection.frames().missingBytes())
+                ? Math.max(SHORT_READ_BYTES, connection.frames().writableBytes())
                 : Integer.MAX_VALUE;
     }
 
@@ -81,25 +76,19 @@ final class Intake implements FrameReader.Gate {
         if (!channel.isActive()) {
             dropHeld();
         }
-        if (hasInputEnded && apiKey != ApiKeys.PRODUCE.id && held == null && !frames.isPending()) {
-            // It is read only to reach the writes behind it.
-            frameLease = frames.take(framePool(frameBytes, apiKey), frameBytes);
-            return frameLease != null;
-        }
-        boolean isTurn = frames.isPending() || !channel.isActive() || connection.isReadyFor(apiKey);
+        // After the input has ended, other requests are read only to reach the writes behind them.
+        boolean isSkipped = hasInputEnded && apiKey != ApiKeys.PRODUCE.id;
+        boolean isTurn = isSkipped || !channel.isActive() || connection.isReadyFor(apiKey);
         if (held != null || !isTurn) {
             return false;
         }
-        frameLease = frames.take(framePool(frameBytes, apiKey), frameBytes);
-        return frameLease != null;
+        frameMemory.begin(frameBytes, apiKey, connection.isInternal());
+        return true;
     }
 
-    private SharedPool framePool(int frameBytes, short apiKey) {
-        boolean hasRecords = RequestParser.hasRecords(apiKey);
-        if (connection.isInternal()) {
-            return memory.pool(hasRecords ? Use.INTERNAL_WRITES : Use.INTERNAL_REQUESTS);
-        }
-        return hasRecords ? memory.producePool(frameBytes) : memory.pool(Use.OTHER_REQUESTS);
+    @Override
+    public boolean reserves(int capacityBytes, boolean isComplete) {
+        return frameMemory.reserve(capacityBytes, isComplete);
     }
 
     @Override
@@ -110,7 +99,7 @@ final class Intake implements FrameReader.Gate {
         }
         memory.pool(Use.SOCKET_BUFFERS).add(nowBufferedBytes - bufferedBytes);
         bufferedBytes = nowBufferedBytes;
-        if (arriving() != null) {
+        if (frameMemory.arriving() != 0 || frameMemory.waitsForSlowRequests()) {
             connection.watchMemory();
         }
         if (hasInputEnded && !isStopped && held == null) {
@@ -132,17 +121,13 @@ final class Intake implements FrameReader.Gate {
         }
     }
 
-    /** The pool memory of a frame whose rest has not arrived, if there is one. */
-    @Nullable Lease arriving() {
-        return held == null && frameLease != null && frameLease.isPooled() ? frameLease : null;
+    FrameMemory frameMemory() {
+        return frameMemory;
     }
 
     /** The admitted frame is not a request, and was used or dropped. */
     void skip() {
-        if (frameLease != null) {
-            frameLease.release();
-            frameLease = null;
-        }
+        frameMemory.release();
     }
 
     /** The admitted frame is complete. */
@@ -197,10 +182,8 @@ final class Intake implements FrameReader.Gate {
         long responseBytes = isInternal ? 0 : ResponseSizes.reservedBytes(parsed, pool.bytesMax());
         Lease heapLease = heap.take(pool, parsed.heapBytes() + responseBytes);
         if (heapLease != null) {
-            Lease lease = Objects.requireNonNull(frameLease);
             held = null;
-            frameLease = null;
-            run(parsed, frame, new Leases(lease, heapLease));
+            run(parsed, frame, new Leases(frameMemory.handOver(), heapLease));
         }
     }
 
@@ -252,7 +235,6 @@ final class Intake implements FrameReader.Gate {
     void close() {
         dropHeld();
         skip();
-        frames.cancel();
         onIdle(isStopped, 0);
     }
 }

@@ -44,10 +44,6 @@ final class Reservations {
             return pool != null && bytes > 0 && pool.waitingCount() > 0;
         }
 
-        long bytes() {
-            return bytes;
-        }
-
         void release() {
             long held = bytes;
             bytes = 0;

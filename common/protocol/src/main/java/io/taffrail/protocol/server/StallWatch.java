@@ -2,8 +2,6 @@ package io.taffrail.protocol.server;
 
 import io.taffrail.protocol.server.Reservations.Lease;
 import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Takes pool memory back from a slow client while other clients wait for it. It counts turns of the
@@ -25,11 +23,15 @@ final class StallWatch {
     /** For one request or response, however steady its progress: less than a request timeout. */
     private static final int TOTAL_TICKS = 80;
 
+    /** By then the client has given up, but its disconnect waits behind the unread input. */
+    private static final int WAITING_TICKS = 240;
+
     private final Connection connection;
-    private final Intake intake;
+    private final FrameMemory frame;
     private final Outbound outbound;
     private boolean isRunning;
-    private @Nullable Lease arriving;
+    private long arriving;
+    private int waitingTicks;
     private int missingBytes;
     private List<Long> sent = List.of();
     private final Patience sender = new Patience(SENDER_TICKS);
@@ -55,9 +57,9 @@ final class StallWatch {
         }
     }
 
-    StallWatch(Connection connection, Intake intake, Outbound outbound) {
+    StallWatch(Connection connection, FrameMemory frame, Outbound outbound) {
         this.connection = connection;
-        this.intake = intake;
+        this.frame = frame;
         this.outbound = outbound;
     }
 
@@ -75,19 +77,10 @@ final class StallWatch {
 
     private void tick() {
         isRunning = false;
-        Lease now = intake.arriving();
-        int missing = connection.frames().missingBytes();
-        if (!Objects.equals(now, arriving)) {
-            arriving = now;
-            missingBytes = missing;
-            sender.reset();
-        }
-        boolean hasSent = missingBytes - missing >= SENT_BYTES_MIN;
-        missingBytes = hasSent ? missing : missingBytes;
-        if (now != null && sender.runsOut(hasSent, now.keepsOthersWaiting())) {
+        if (isSenderTooSlow()) {
             connection.refuse(
                     "its request of %d bytes is arriving too slowly, and other clients are waiting for that memory: send smaller requests, or increase TAFFRAIL_DIRECT_MEMORY"
-                            .formatted(now.bytes()));
+                            .formatted(frame.frameBytes()));
             return;
         }
         List<Long> sentBefore = sent;
@@ -109,8 +102,25 @@ final class StallWatch {
                 exchange.interrupt();
             }
         }
-        if (now != null || holdsMemory || outbound.backlogBytes() > 0) {
+        if (arriving != 0 || waitingTicks > 0 || holdsMemory || outbound.backlogBytes() > 0) {
             start();
         }
+    }
+
+    private boolean isSenderTooSlow() {
+        int missing = connection.frames().missingBytes();
+        if (frame.arriving() != arriving) {
+            arriving = frame.arriving();
+            missingBytes = missing;
+            sender.reset();
+        } else if (arriving != 0) {
+            // A whole tick was not enough for it.
+            frame.markSlow();
+        }
+        boolean hasSent = missingBytes - missing >= SENT_BYTES_MIN;
+        missingBytes = hasSent ? missing : missingBytes;
+        waitingTicks = frame.waitsForSlowRequests() ? waitingTicks + 1 : 0;
+        return waitingTicks > WAITING_TICKS
+                || (arriving != 0 && sender.runsOut(hasSent, frame.keepsOthersWaiting()));
     }
 }

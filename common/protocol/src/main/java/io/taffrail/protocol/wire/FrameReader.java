@@ -10,8 +10,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits a stream into length-prefixed frames. A frame is allocated only after its {@link Gate} has
- * admitted it, and grows with the bytes that arrive.
+ * Splits a stream into length-prefixed frames. A frame grows with the bytes that arrive, as far as
+ * its {@link Gate} allows.
  */
 public final class FrameReader extends ChannelInboundHandlerAdapter {
 
@@ -38,10 +38,10 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
 
                     @Override
                     public ByteBuf allocate(
-                            ByteBufAllocator allocator, int frameBytes, int arrivedBytes) {
+                            ByteBufAllocator allocator, int frameBytes, int capacityBytes) {
                         // A larger size may come from a peer that speaks another protocol.
                         return frameBytes > TRUSTED_BYTES_MAX
-                                ? Gate.super.allocate(allocator, frameBytes, arrivedBytes)
+                                ? Gate.super.allocate(allocator, frameBytes, capacityBytes)
                                 : Unpooled.wrappedBuffer(new byte[frameBytes]).clear();
                     }
                 };
@@ -52,10 +52,20 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
          */
         boolean admits(int frameBytes, short apiKey);
 
+        /**
+         * Called before input is added to the admitted frame.
+         *
+         * @param capacityBytes the size of the frame's buffer with that input
+         * @param isComplete whether the frame ends with that input
+         * @return false to stop until {@link #resume}
+         */
+        default boolean reserves(int capacityBytes, boolean isComplete) {
+            return true;
+        }
+
         /** A buffer for an admitted frame, which can grow to the frame's size. */
-        default ByteBuf allocate(ByteBufAllocator allocator, int frameBytes, int arrivedBytes) {
-            int firstBytes = Math.max(FIRST_CHUNK_BYTES, arrivedBytes);
-            return allocator.directBuffer(Math.min(frameBytes, firstBytes), frameBytes);
+        default ByteBuf allocate(ByteBufAllocator allocator, int frameBytes, int capacityBytes) {
+            return allocator.directBuffer(capacityBytes, frameBytes);
         }
 
         /**
@@ -77,6 +87,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
     private int length;
     private int key;
     private @Nullable ByteBuf frame;
+    private boolean isAdmitted;
     private boolean isReading;
     private boolean isOver;
 
@@ -99,6 +110,11 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
     /** How many bytes of an admitted frame have not arrived yet; 0 between frames. */
     public int missingBytes() {
         return frame == null ? 0 : length - frame.writerIndex();
+    }
+
+    /** How many more bytes fit into the memory that the arriving frame has now. */
+    public int writableBytes() {
+        return frame == null ? 0 : frame.writableBytes();
     }
 
     @Override
@@ -146,31 +162,44 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
 
     /** Returns false if the gate is closed. */
     private boolean readSome(ChannelHandlerContext present, ByteBuf in) {
-        ByteBuf current = frame;
-        if (current == null) {
+        if (!isAdmitted) {
             if (!readPrefix(in)) {
                 return true;
             }
             if (!gate.admits(length, (short) key)) {
                 return false;
             }
-            current = gate.allocate(present.alloc(), length, KEY_BYTES + in.readableBytes());
+            isAdmitted = true;
+        }
+        ByteBuf current = frame;
+        int presentBytes = current == null ? Math.min(KEY_BYTES, length) : current.writerIndex();
+        int takeBytes = Math.min(in.readableBytes(), length - presentBytes);
+        int arrivedBytes = presentBytes + takeBytes;
+        int capacityBytes = current == null ? 0 : current.capacity();
+        if (arrivedBytes > capacityBytes) {
+            // Doubling keeps the copying linear while memory follows what has really arrived.
+            long wantedBytes =
+                    Math.max(2L * capacityBytes, Math.max(FIRST_CHUNK_BYTES, arrivedBytes));
+            capacityBytes = (int) Math.min(length, wantedBytes);
+        }
+        if (!gate.reserves(capacityBytes, arrivedBytes == length)) {
+            return false;
+        }
+        if (current == null) {
+            current = gate.allocate(present.alloc(), length, capacityBytes);
             frame = current;
-            for (int left = Math.min(KEY_BYTES, length); left > 0; left--) {
+            for (int left = presentBytes; left > 0; left--) {
                 current.writeByte(key >> (Byte.SIZE * (left - 1)));
             }
-        }
-        int takeBytes = Math.min(in.readableBytes(), length - current.writerIndex());
-        if (current.writableBytes() < takeBytes) {
-            // Doubling keeps the copying linear while memory follows what has really arrived.
-            long wantedBytes = Math.max(2L * current.capacity(), current.writerIndex() + takeBytes);
-            current.capacity((int) Math.min(length, wantedBytes));
+        } else if (capacityBytes > current.capacity()) {
+            current.capacity(capacityBytes);
         }
         if (takeBytes > 0) {
             current.writeBytes(in, takeBytes);
         }
         if (current.writerIndex() == length) {
             frame = null;
+            isAdmitted = false;
             prefixBytesRead = 0;
             length = 0;
             key = 0;

@@ -260,14 +260,14 @@ class WireServerTest {
 
     @Test
     void aLargeRequestWaitsForMemoryWhileSmallerOnesAndHeartbeatsPass() throws IOException {
-        // The pool for large requests has 4 MB.
+        // The pool for large requests has 4 MB, and a partial request may take 512 KB.
         try (var first = new Client(server.port());
                 var second = new Client(server.port());
                 var small = new Client(server.port())) {
             first.sendPart(3 << 20, produce(1), 1 << 20);
             first.sendRest();
             await().until(() -> held.exchanges.size() == 1);
-            second.sendPart(3 << 20, produce(2), 1_000);
+            second.sendPart(3 << 20, produce(2), 530_000);
             await().until(() -> memory.pool(Use.PRODUCE_LARGE).waitingCount() == 1);
 
             small.send(heartbeat(3));
@@ -289,12 +289,31 @@ class WireServerTest {
     void aClientThatStallsInsideARequestIsDisconnectedWhenAnotherWaits() throws IOException {
         try (var stalled = new Client(server.port());
                 var waiting = new Client(server.port())) {
-            stalled.sendPart(2 << 20, produce(1), 1_000);
+            // More than a partial request may take, so both reserve their whole length.
+            stalled.sendPart(2 << 20, produce(1), 530_000);
             await().until(() -> memory.pool(Use.PRODUCE_MEDIUM).takenBytes() > 0);
-            waiting.sendPart(2 << 20, produce(2), 1_000);
+            waiting.sendPart(2 << 20, produce(2), 530_000);
 
             assertThat(stalled.isClosedByPeer()).isTrue();
             waiting.sendRest();
+            await().until(() -> held.exchanges.size() == 1);
+        }
+    }
+
+    @Test
+    void aRequestThatHasBarelyBegunReservesLittleAndDelaysNobody() throws IOException {
+        try (var slow = new Client(server.port());
+                var fast = new Client(server.port())) {
+            slow.sendPart(2 << 20, produce(1), 1_000);
+            await().until(() -> memory.pool(Use.PARTIAL_REQUESTS).takenBytes() > 0);
+            assertThat(memory.pool(Use.PARTIAL_REQUESTS).takenBytes()).isLessThan(20_000);
+            assertThat(memory.pool(Use.PRODUCE_MEDIUM).takenBytes()).isZero();
+
+            fast.sendPart(2 << 20, produce(2), 1_000);
+            fast.sendRest();
+            await().until(() -> held.exchanges.size() == 1);
+            held.answerAll();
+            slow.sendRest();
             await().until(() -> held.exchanges.size() == 1);
         }
     }
