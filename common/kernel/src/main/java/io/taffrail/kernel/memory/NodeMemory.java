@@ -31,6 +31,7 @@ public final class NodeMemory {
         DECODED_REQUESTS(10, 0),
         RESPONSES(4, 8),
         SOCKET_BUFFERS(0, 32),
+        ENCRYPTED_RECORDS(0, 32),
         INTERNAL_WRITES(0, 16),
         INTERNAL_REQUESTS(0, 32),
         INTERNAL_DECODED(16, 0),

@@ -2,7 +2,6 @@ package io.taffrail.protocol.server;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
-import io.netty.handler.ssl.SslHandler;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.memory.NodeMemory.Use;
 import io.taffrail.kernel.memory.SharedPool;
@@ -16,9 +15,6 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * the event loop.
  */
 final class Outbound {
-
-    /** With TLS, records pass through memory: a piece of the file, and that piece encrypted. */
-    private static final int ENCRYPTED_PIECES_BYTES = 128 * 1024;
 
     /** A larger response is counted before it is encoded, so that other threads see it at once. */
     private static final int UNCOUNTED_BYTES_MAX = 1024 * 1024;
@@ -54,8 +50,7 @@ final class Outbound {
         if (parts.isEmpty()) {
             return false;
         }
-        boolean isCopied = parts.size() > 1 && channel.pipeline().get(SslHandler.class) != null;
-        long bytes = FrameWriter.memoryOf(parts) + (isCopied ? ENCRYPTED_PIECES_BYTES : 0);
+        long bytes = FrameWriter.memoryOf(parts);
         unsentBytes += bytes;
         int last = parts.size() - 1;
         for (int i = 0; i < last; i++) {

@@ -5,9 +5,11 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.stream.ChunkedWriteHandler;
+import io.taffrail.kernel.memory.NodeMemory;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -25,6 +27,10 @@ public final class Encryption {
 
     /** A peer that does not read holds no one up for long. */
     private static final long FAREWELL_MS_MAX = 500;
+
+    /** Below the size of a piece, so that the next one is read only when the last one has left. */
+    private static final WriteBufferWaterMark ONE_PIECE =
+            new WriteBufferWaterMark(8 * 1024, 16 * 1024);
 
     private Encryption() {}
 
@@ -50,9 +56,16 @@ public final class Encryption {
 
         @Override
         public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-            context.write(
-                    message instanceof SharedFileRegion region ? new FilePieces(region) : message,
-                    promise);
+            if (message instanceof SharedFileRegion region) {
+                context.channel().config().setWriteBufferWaterMark(ONE_PIECE);
+                context.write(
+                        new FilePieces(
+                                region,
+                                NodeMemory.OF_PROCESS.pool(NodeMemory.Use.ENCRYPTED_RECORDS)),
+                        promise);
+            } else {
+                context.write(message, promise);
+            }
         }
     }
 

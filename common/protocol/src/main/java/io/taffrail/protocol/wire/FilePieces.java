@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.stream.ChunkedInput;
+import io.taffrail.kernel.memory.SharedPool;
 import java.io.IOException;
 
 /** A part of a segment as buffers, each read when the one before has left. */
@@ -12,11 +13,20 @@ final class FilePieces implements ChunkedInput<ByteBuf> {
     /** Several records of TLS, so that a system call is worth it. */
     private static final int PIECE_BYTES_MAX = 64 * 1024;
 
-    private final SharedFileRegion region;
-    private int sentBytes;
+    /** One record of TLS, so that many slow readers hold little. */
+    private static final int SHORT_PIECE_BYTES = 16 * 1024;
 
-    FilePieces(SharedFileRegion region) {
+    private final SharedFileRegion region;
+    private final SharedPool memory;
+    private int sentBytes;
+    private int heldBytes;
+
+    /**
+     * @param memory counts the latest piece, which may be waiting for the socket
+     */
+    FilePieces(SharedFileRegion region, SharedPool memory) {
         this.region = region;
+        this.memory = memory;
     }
 
     @Override
@@ -26,7 +36,13 @@ final class FilePieces implements ChunkedInput<ByteBuf> {
 
     @Override
     public void close() {
+        hold(0);
         region.release();
+    }
+
+    private void hold(int bytes) {
+        memory.add(bytes - heldBytes);
+        heldBytes = bytes;
     }
 
     @Override
@@ -38,7 +54,9 @@ final class FilePieces implements ChunkedInput<ByteBuf> {
     @Override
     public ByteBuf readChunk(ByteBufAllocator allocator) throws IOException {
         RegionRecords records = region.records();
-        int wantedBytes = Math.min(PIECE_BYTES_MAX, records.sizeInBytes() - sentBytes);
+        int pieceBytes = memory.isExhausted() ? SHORT_PIECE_BYTES : PIECE_BYTES_MAX;
+        int wantedBytes = Math.min(pieceBytes, records.sizeInBytes() - sentBytes);
+        hold(wantedBytes);
         ByteBuf piece = allocator.buffer(wantedBytes, wantedBytes);
         try {
             records.copyTo(piece, sentBytes, wantedBytes);

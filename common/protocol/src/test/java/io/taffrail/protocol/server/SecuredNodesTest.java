@@ -2,13 +2,26 @@ package io.taffrail.protocol.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.taffrail.kernel.memory.NodeMemory;
+import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.security.NodeSecret;
 import io.taffrail.protocol.security.NodeSecurity;
 import io.taffrail.protocol.security.NodeTrust;
+import io.taffrail.protocol.wire.ApiCatalog;
+import io.taffrail.protocol.wire.FrameWriter;
 import io.taffrail.protocol.wire.RegionRecords;
+import java.io.RandomAccessFile;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -18,6 +31,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +60,46 @@ class SecuredNodesTest extends SecuredListener {
                         .isEqualTo(ByteBuffer.wrap(bytes, 1_000, 4_900_000));
             }
         }
+    }
+
+    @Test
+    void aClientThatEncryptsAndStopsReadingHoldsOnePieceAndNoResponseMemory() throws Exception {
+        SharedPool pieces = NodeMemory.OF_PROCESS.pool(NodeMemory.Use.ENCRYPTED_RECORDS);
+        SharedPool responses = NodeMemory.OF_PROCESS.pool(NodeMemory.Use.RESPONSES);
+        long responseBytes = responses.takenBytes();
+        listen(encrypted("SSL"));
+        var context =
+                SslContextBuilder.forClient()
+                        .sslProvider(SslProvider.JDK)
+                        .trustManager(authority.certificate().toFile())
+                        .build();
+        ByteBuf request =
+                (ByteBuf)
+                        FrameWriter.request(
+                                        UnpooledByteBufAllocator.DEFAULT,
+                                        ApiCatalog.get(ApiKeys.FETCH.id),
+                                        (short) 13,
+                                        1,
+                                        "app",
+                                        new FetchRequestData())
+                                .getFirst();
+        try (var segment = new RandomAccessFile(directory.resolve("sparse").toFile(), "rw");
+                Socket socket =
+                        ((JdkSslContext) context)
+                                .context()
+                                .getSocketFactory()
+                                .createSocket("localhost", server.port())) {
+            segment.setLength(500_000_000);
+            records = new RegionRecords(segment.getChannel(), 0, 500_000_000);
+            socket.getOutputStream().write(ByteBufUtil.getBytes(request));
+            request.release();
+
+            await().until(() -> pieces.takenBytes() > 0);
+            socket.getInputStream().skipNBytes(20_000_000);
+            assertThat(pieces.takenBytes()).isLessThanOrEqualTo(64 * 1024);
+            assertThat(responses.takenBytes()).isLessThanOrEqualTo(responseBytes);
+        }
+        await().until(() -> pieces.takenBytes() == 0);
     }
 
     @ParameterizedTest
