@@ -67,6 +67,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final Deque<Exchange> unanswered = new ArrayDeque<>();
     private int unansweredBytes;
     private PeerName name = PeerName.UNKNOWN;
+
+    /** Until a connection beyond the limits for clients has proved to be a node's. */
+    private NodeRoom.@Nullable Candidate candidate;
+
     private boolean refused;
     private boolean hasAnswered;
     private long sentAfterNs;
@@ -81,7 +85,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
             RequestObserver observer,
             ConnectionAccess access,
             ListenerSecurity asked,
-            SignInNotices notices) {
+            SignInNotices notices,
+            NodeRoom.@Nullable Candidate candidate) {
+        this.candidate = candidate;
         this.channel = channel;
         this.listener = listener;
         this.config = config;
@@ -144,6 +150,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (parsed.request() instanceof ApiVersionsRequestData hello) {
             name = PeerName.of(hello, parsed.clientId());
         }
+        if (candidate != null && !mayUseNodeRoom(candidate, parsed.api().key())) {
+            frame.release();
+            leases.release();
+            return;
+        }
         var exchange =
                 new Exchange(
                         this,
@@ -162,6 +173,18 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (leases.heap().isPooled() || exchange.isPooledWrite()) {
             watchMemory();
         }
+    }
+
+    /** A node sends its software name first, and then authenticates. */
+    private boolean mayUseNodeRoom(NodeRoom.Candidate unproven, short apiKey) {
+        if (isInternal()) {
+            unproven.accept();
+            candidate = null;
+        } else if (!name.isOurSoftware() || !SignIn.isHandshake(apiKey)) {
+            refused = true;
+            unproven.reject();
+        }
+        return !refused;
     }
 
     /**

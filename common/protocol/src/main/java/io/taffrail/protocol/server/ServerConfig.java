@@ -17,7 +17,7 @@ import java.lang.management.ManagementFactory;
  * @param connectionBytesMax bytes of unanswered requests at which a connection is no longer read
  * @param connectionRequestsMax unanswered requests at which a connection is no longer read
  * @param memory the pools that requests and responses reserve from
- * @param connectionsMax open connections; one more is closed at once
+ * @param connectionsMax open connections at which only nodes can still connect
  * @param idleMsMax a connection without traffic for this long is closed
  */
 public record ServerConfig(

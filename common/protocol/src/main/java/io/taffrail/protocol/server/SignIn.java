@@ -69,13 +69,16 @@ final class SignIn {
         this.clock = clock;
     }
 
+    /** Whether requests for that API precede authentication or belong to it. */
+    static boolean isHandshake(short api) {
+        return api == ApiKeys.API_VERSIONS.id
+                || api == ApiKeys.SASL_HANDSHAKE.id
+                || api == ApiKeys.SASL_AUTHENTICATE.id;
+    }
+
     /** Whether a request for that API is answered now; if not, the connection ends. */
     boolean lets(short api) {
-        boolean isOfSignIn =
-                api == ApiKeys.API_VERSIONS.id
-                        || api == ApiKeys.SASL_HANDSHAKE.id
-                        || api == ApiKeys.SASL_AUTHENTICATE.id;
-        if (isOfSignIn) {
+        if (isHandshake(api)) {
             return true;
         }
         if (asked.mustSignIn() && known == null) {

@@ -52,6 +52,7 @@ public final class WireServer implements AutoCloseable {
     private final Supplier<AccessRules> access;
     private final Function<String, ListenerSecurity> security;
     private final SignInNotices notices;
+    private final NodeRoom nodeRoom;
 
     private final AtomicLong toldOfTooManyNs = new AtomicLong();
 
@@ -79,6 +80,7 @@ public final class WireServer implements AutoCloseable {
         this.access = access;
         this.security = security;
         this.notices = new SignInNotices(clock, observer);
+        this.nodeRoom = new NodeRoom(config.connectionsMax(), observer);
     }
 
     /**
@@ -215,31 +217,32 @@ public final class WireServer implements AutoCloseable {
     }
 
     /**
-     * @param waitMs counts a connection of that address; above 0 it is too much: the connection is
-     *     closed after that time, unread
+     * @param waitMs counts a connection of that address; above 0 it is too much: unless the peer is
+     *     a node, the connection is closed after that time
      */
     public void limitConnections(ToLongFunction<String> waitMs) {
         connectionWaitMs = waitMs;
     }
 
     private void accept(Channel channel, String listener, ListenerSecurity asked) {
-        if (connections.size() >= config.connectionsMax()) {
-            observer.onRefused();
+        int excess = connections.size() - config.connectionsMax();
+        long waitMs = connectionWaitMs.applyAsLong(hostOf(channel));
+        NodeRoom.Candidate candidate = null;
+        if (excess >= 0) {
             warnOfTooMany();
-            channel.close();
-            return;
+        }
+        if (excess >= 0 || waitMs > 0) {
+            candidate = nodeRoom.enter(channel, excess, waitMs);
+            if (candidate == null) {
+                observer.onRefused();
+                channel.close();
+                return;
+            }
         }
         connections.add(channel);
         if (closing) {
             // Accepted while the server went down: nothing else would close it.
             channel.close();
-            return;
-        }
-        long waitMs = connectionWaitMs.applyAsLong(hostOf(channel));
-        if (waitMs > 0) {
-            observer.onRefused();
-            channel.config().setAutoRead(false);
-            channel.eventLoop().schedule(() -> channel.close(), waitMs, TimeUnit.MILLISECONDS);
             return;
         }
         observer.onConnected();
@@ -255,7 +258,8 @@ public final class WireServer implements AutoCloseable {
                         observer,
                         new ConnectionAccess(access, asked, asked.stranger(hostOf(channel))),
                         asked,
-                        notices);
+                        notices,
+                        candidate);
         if (asked.protocol().isEncrypted() && asked.isTransition()) {
             channel.pipeline().addLast(Encryption.whereWanted(asked::encrypting));
         } else if (asked.protocol().isEncrypted()) {

@@ -134,13 +134,15 @@ class MeterTest {
     }
 
     @Test
-    void aConnectionTooManyIsClosedUnread() {
+    void aConnectionTooManyIsClosedUnlessItIsANodes() {
         limit(new QuotaEntity(null, null, "127.0.0.1"), QuotaKey.CONNECTION_CREATION_RATE, 0.1);
         try (var first = new NodeClient(ClientConfig.named("first"));
-                var second = new NodeClient(ClientConfig.named("second"))) {
+                var second = new NodeClient(ClientConfig.named("second"));
+                var node = new NodeClient(ClientConfig.named("broker-2"))) {
             assertThat(ask(first)).succeedsWithin(Duration.ofSeconds(10)).isEqualTo(0);
             assertThat(ask(second)).failsWithin(Duration.ofSeconds(10));
             await().until(() -> server.connectionCount() == 1);
+            assertThat(ask(node)).succeedsWithin(Duration.ofSeconds(10)).isEqualTo(0);
         }
     }
 

@@ -47,6 +47,7 @@ abstract class SecuredListener {
                             "SCRAM-SHA-512",
                             Passwords.credential("SCRAM-SHA-512", "wonderland"));
 
+    AccessRules rules = AccessRules.NONE;
     NodeSecurity security;
     WireServer server;
     RegionRecords records;
@@ -77,7 +78,7 @@ abstract class SecuredListener {
                         OneNode.router(() -> server.port(), () -> records),
                         Clock.system(),
                         observer,
-                        () -> AccessRules.NONE,
+                        () -> rules,
                         security::listener);
     }
 

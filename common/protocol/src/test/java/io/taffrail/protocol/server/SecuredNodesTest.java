@@ -10,9 +10,13 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import io.taffrail.kernel.access.AccessImage;
+import io.taffrail.kernel.access.AccessRules;
+import io.taffrail.kernel.access.AccessSettings;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.client.ClientConfig;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.security.NodeSecret;
 import io.taffrail.protocol.security.NodeSecurity;
@@ -28,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -112,6 +117,24 @@ class SecuredNodesTest extends SecuredListener {
     }
 
     @Test
+    void aClientCannotUseTheRoomForNodesByImitatingOne() throws Exception {
+        rules = new AccessRules(new AccessSettings(true, Set.of(), false), AccessImage.EMPTY);
+        listen(encrypted("PLAINTEXT"));
+        try (var imitator = new NodeClient(ClientConfig.named("broker-7"))) {
+            assertThat(nameOf(imitator)).isEqualTo("User:ANONYMOUS");
+        }
+
+        server.limitConnections(_ -> 1);
+
+        try (var imitator = new NodeClient(ClientConfig.named("broker-7"));
+                NodeClient node = node(security)) {
+            assertThatThrownBy(() -> nameOf(imitator))
+                    .hasMessageContaining("closed the connection");
+            assertThat(nameOf(node)).isEqualTo("Node:broker-7");
+        }
+    }
+
+    @Test
     void whoHasAnotherSecretIsNoNode() throws Exception {
         listen(encrypted("PLAINTEXT"));
         var other = new NodeTrust(NodeSecret.random(), null, false);
@@ -160,7 +183,7 @@ class SecuredNodesTest extends SecuredListener {
         }
     }
 
-    private java.util.Set<String> namesOf(NodeSecurity... nodes) throws Exception {
+    private Set<String> namesOf(NodeSecurity... nodes) throws Exception {
         var names = new java.util.HashSet<String>();
         for (NodeSecurity each : nodes) {
             try (NodeClient node = node(each)) {

@@ -9,6 +9,9 @@ import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.memory.NodeMemory.Use;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.runtime.Clock;
+import io.taffrail.protocol.client.ClientConfig;
+import io.taffrail.protocol.client.NodeAddress;
+import io.taffrail.protocol.client.NodeClient;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -17,12 +20,15 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -380,18 +386,34 @@ class WireServerTest {
     }
 
     @Test
-    void oneConnectionMoreThanTheBoundIsClosed() throws IOException {
-        Client[] clients = new Client[5];
-        for (int i = 0; i < clients.length; i++) {
-            clients[i] = new Client(server.port());
-            clients[i].send(heartbeat(i));
-            clients[i].receive();
-        }
-        try (var sixth = new Client(server.port())) {
-            assertThat(sixth.isClosedByPeer()).isTrue();
-        }
-        for (Client client : clients) {
-            client.close();
+    void beyondTheLimitOnlyNodesConnectHoweverManyClientsWait() throws IOException {
+        List<Client> clients = new ArrayList<>();
+        try (var node = new NodeClient(ClientConfig.named("broker-2"))) {
+            for (int i = 0; i < 5; i++) {
+                clients.add(new Client(server.port()));
+                clients.getLast().send(heartbeat(i));
+                clients.getLast().receive();
+            }
+            try (var sixth = new Client(server.port())) {
+                sixth.send(heartbeat(6));
+                assertThat(sixth.isClosedByPeer()).isTrue();
+            }
+            // These send nothing, and are more than the room for nodes.
+            for (int i = 0; i < 100; i++) {
+                clients.add(new Client(server.port()));
+            }
+
+            node.send(
+                            new NodeAddress("127.0.0.1", server.port()),
+                            new HeartbeatRequestData(),
+                            HeartbeatResponseData.class)
+                    .join();
+            assertThat(server.connectionCount()).isLessThanOrEqualTo(5 + 64);
+            assertThat(clients.get(5).isClosedByPeer()).isTrue();
+        } finally {
+            for (Client client : clients) {
+                client.close();
+            }
         }
     }
 
