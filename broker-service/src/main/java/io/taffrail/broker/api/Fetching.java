@@ -151,7 +151,9 @@ final class Fetching {
     private Outcome look(List<Position> at) {
         var outcome = new Outcome();
         Access access = exchange.access();
-        int left = Math.min(request.maxBytes(), RESPONSE_BYTES_MAX);
+        // At each look: another connection of the client may have used the quota meanwhile.
+        int quotaBytes = exchange.quota().fetchBytesLeft();
+        int left = Math.min(Math.min(request.maxBytes(), quotaBytes), RESPONSE_BYTES_MAX);
         int partitionsLeft = exchange.isShortOfMemory() ? SHORT_RESPONSE_PARTITIONS : at.size();
         long availableBytes = 0;
         for (Position position : at) {
@@ -162,7 +164,7 @@ final class Fetching {
             Partition partition = isAllowed ? found : null;
             boolean isHeldBack = isThrottled(position, partition) && throttle.isSpentAsLeader();
             outcome.isHeldBack |= isHeldBack;
-            boolean minOneBatch = outcome.bytes == 0 && !isHeldBack;
+            boolean minOneBatch = outcome.bytes == 0 && !isHeldBack && quotaBytes > 0;
             if (partition != null) {
                 position.watch(partition, reader.isReplica());
             }

@@ -19,6 +19,9 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.api.Ids;
+import io.taffrail.protocol.server.ApiHandler;
+import io.taffrail.protocol.server.ApiRange;
+import io.taffrail.protocol.server.Exchange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,6 +54,7 @@ class FetchingTest {
     private final AtomicInteger looks = new AtomicInteger();
     private final AtomicBoolean isBroken = new AtomicBoolean();
     private volatile AccessRules rules = AccessRules.NONE;
+    private volatile int quotaBytes = Integer.MAX_VALUE;
     private LoneBroker broker;
     private OneHandler handler;
 
@@ -63,15 +67,23 @@ class FetchingTest {
                         this::look,
                         image -> new EffectiveConfigs(image, LoneBroker.ID, Map.of()));
         var throttle = new ReplicationThrottle(LoneBroker.ID, Clock.system());
-        handler =
-                new OneHandler(
-                        new FetchHandler(
-                                broker.partitions(),
-                                replicas,
-                                throttle,
-                                Clock.system(),
-                                new Random(1)),
-                        () -> rules);
+        var fetches =
+                new FetchHandler(
+                        broker.partitions(), replicas, throttle, Clock.system(), new Random(1));
+        var limited =
+                new ApiHandler() {
+                    @Override
+                    public ApiRange range() {
+                        return fetches.range();
+                    }
+
+                    @Override
+                    public void handle(Exchange exchange) {
+                        exchange.limitBy(() -> quotaBytes);
+                        fetches.handle(exchange);
+                    }
+                };
+        handler = new OneHandler(limited, () -> rules);
     }
 
     @AfterEach
@@ -109,6 +121,24 @@ class FetchingTest {
                                 .singleElement()
                                 .satisfies(data ->
                                         assertThat(data.records().sizeInBytes()).isPositive()));
+    }
+
+    /** The session then knows that the partition was not served, and keeps its turn. */
+    @Test
+    void aQuotaThatIsUsedUpDuringTheWaitLeavesTheRecordsUnread() throws Exception {
+        CompletableFuture<FetchResponseData> throttled = fetch();
+        quotaBytes = 0;
+        oneRecordComes();
+        assertThat(recordBytesIn(throttled)).isZero();
+
+        quotaBytes = 1;
+        assertThat(recordBytesIn(fetch())).as("a whole batch").isGreaterThan(1);
+    }
+
+    private static int recordBytesIn(CompletableFuture<FetchResponseData> response)
+            throws Exception {
+        var topic = response.get(10, TimeUnit.SECONDS).responses().getFirst();
+        return topic.partitions().getFirst().records().sizeInBytes();
     }
 
     @Test

@@ -82,17 +82,20 @@ public final class ClientQuotas {
         return waitMs;
     }
 
-    /** How many bytes the client may fetch now without exceeding its quota; at least 1. */
+    /**
+     * How many bytes the client may fetch now without exceeding its quota; 0 while it has to wait.
+     */
     int fetchBytesLeft(String user, String clientId, long nowMs) {
         QuotaKey key = QuotaKey.CONSUMER_BYTE_RATE;
         QuotaLimit limit = quotas.get().limit(user, clientId, key);
-        return limit == null
-                ? Integer.MAX_VALUE
-                : (int)
-                        Math.clamp(
-                                use(limit, key, nowMs).left(limit.value(), nowMs),
-                                1,
-                                Integer.MAX_VALUE);
+        if (limit == null) {
+            return Integer.MAX_VALUE;
+        }
+        if (count(limit, key, 0, nowMs) > 0) {
+            return 0;
+        }
+        return (int)
+                Math.clamp(use(limit, key, nowMs).left(limit.value(), nowMs), 1, Integer.MAX_VALUE);
     }
 
     /**

@@ -5,15 +5,14 @@ import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
+import io.taffrail.protocol.server.RequestQuota;
 import io.taffrail.protocol.wire.Api;
-import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Readable;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,16 +51,9 @@ final class MeteredHandler implements ApiHandler {
         }
         var use = new Use(exchange);
         ApiMessage request = exchange.request(ApiMessage.class);
-        if (request instanceof FetchRequestData fetch) {
-            fetch.setMaxBytes(
-                    Math.min(
-                            fetch.maxBytes(),
-                            quotas.fetchBytesLeft(use.user, exchange.clientId(), nowMs())));
-        } else if (request instanceof ShareFetchRequestData fetch) {
-            fetch.setMaxBytes(
-                    Math.min(
-                            fetch.maxBytes(),
-                            quotas.fetchBytesLeft(use.user, exchange.clientId(), nowMs())));
+        exchange.limitBy(use);
+        if (request instanceof ShareFetchRequestData fetch) {
+            fetch.setMaxBytes(Math.min(fetch.maxBytes(), Math.max(1, use.fetchBytesLeft())));
         } else if (exchange.api().key() == ApiKeys.PRODUCE.id) {
             // On arrival, so that the requests pipelined behind it are not read either.
             exchange.pauseReading(
@@ -76,7 +68,7 @@ final class MeteredHandler implements ApiHandler {
     }
 
     /** What one request uses. Belongs to the connection's event loop. */
-    private final class Use {
+    private final class Use implements RequestQuota {
 
         private final Exchange exchange;
         private final String user;
@@ -86,6 +78,11 @@ final class MeteredHandler implements ApiHandler {
         Use(Exchange exchange) {
             this.exchange = exchange;
             this.user = exchange.access().caller().principal().name();
+        }
+
+        @Override
+        public int fetchBytesLeft() {
+            return quotas.fetchBytesLeft(user, exchange.clientId(), nowMs());
         }
 
         /** What is left to do is done elsewhere, or waits. */
@@ -130,23 +127,11 @@ final class MeteredHandler implements ApiHandler {
             if (!(answer instanceof FetchResponseData fetched)) {
                 return 0;
             }
-            // Another connection of this client may have used up the quota.
-            long owedMs = count(QuotaKey.CONSUMER_BYTE_RATE, 0, nowMs);
-            if (owedMs > 0) {
-                dropRecords(fetched);
-                return owedMs;
-            }
             return count(QuotaKey.CONSUMER_BYTE_RATE, recordBytes(fetched), nowMs);
         }
 
         private long count(QuotaKey key, double amount, long nowMs) {
             return quotas.count(user, exchange.clientId(), key, amount, nowMs);
-        }
-    }
-
-    private static void dropRecords(FetchResponseData fetched) {
-        for (var topic : fetched.responses()) {
-            topic.partitions().forEach(partition -> partition.setRecords(MemoryRecords.EMPTY));
         }
     }
 

@@ -58,6 +58,7 @@ public final class Exchange {
         volatile boolean isLast;
         volatile boolean isWrite;
         volatile boolean isStalled;
+        volatile RequestQuota quota = RequestQuota.UNLIMITED;
         final AtomicBoolean holdsFrame = new AtomicBoolean(true);
         @Nullable Runnable onInterrupt;
 
@@ -318,6 +319,14 @@ public final class Exchange {
     /** Whether a node sends this request for itself. */
     public boolean isOfNode() {
         return ofClient == null ? connection.isInternal() : ofClient.caller().isNode();
+    }
+
+    public RequestQuota quota() {
+        return shared.quota;
+    }
+
+    public void limitBy(RequestQuota quota) {
+        shared.quota = quota;
     }
 
     /** Whether slow clients hold all memory for responses, so that this one should be short. */

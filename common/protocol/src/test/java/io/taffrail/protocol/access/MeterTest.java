@@ -187,7 +187,7 @@ class MeterTest {
         }
     }
 
-    /** Returns as many bytes as the request allows, but at least one batch. */
+    /** Returns as many bytes as the request and the quota allow, in batches of 1,000 or more. */
     private static final class Fetching implements ApiHandler {
         @Override
         public ApiRange range() {
@@ -196,7 +196,11 @@ class MeterTest {
 
         @Override
         public void handle(Exchange exchange) {
-            int bytes = Math.max(1_000, exchange.request(FetchRequestData.class).maxBytes());
+            int allowedBytes =
+                    Math.min(
+                            exchange.quota().fetchBytesLeft(),
+                            exchange.request(FetchRequestData.class).maxBytes());
+            int bytes = allowedBytes == 0 ? 0 : Math.max(1_000, allowedBytes);
             var data =
                     new PartitionData()
                             .setRecords(MemoryRecords.readableRecords(ByteBuffer.allocate(bytes)));
