@@ -158,7 +158,7 @@ final class ProduceHandler implements ApiHandler {
         production.expectOneMore();
         partition.append(
                 new PendingAppend(
-                        new AppendRequest(records, origin, exchange.peer()),
+                        new AppendRequest(records, origin, exchange.peer(), exchange.quota()),
                         acksOf(request),
                         exchange.receivedNs()
                                 + (request.acks() == 0 ? UNACKNOWLEDGED_MS : request.timeoutMs())

@@ -85,7 +85,8 @@ public record PendingAppend(
     /** The same again, now that the partition is known to be a part of the transaction. */
     PendingAppend confirmed() {
         return new PendingAppend(
-                new AppendRequest(request.batches(), AppendOrigin.CONFIRMED_CLIENT),
+                new AppendRequest(
+                        request.batches(), AppendOrigin.CONFIRMED_CLIENT, null, request.timer()),
                 acks,
                 deadlineNs,
                 release,

@@ -89,6 +89,7 @@ final class Appender {
         for (int i = 0; i < results.length; i++) {
             AppendRequest request = requests.get(i);
             ByteBuffer batch = request.batches();
+            long startNs = request.timer().start();
             AppendResult settled = admission.refusal(request, state.config, leaderEpoch, nowMs);
             if (settled == null) {
                 settled = checkProducer(request);
@@ -101,6 +102,7 @@ final class Appender {
                                 : null;
                 batch = stored == null ? batch : stored;
             }
+            request.timer().stop(startNs);
             if (settled == null) {
                 settled = makeRoom(request, batch, validator.maxTimestamp(), nowMs, results);
             }

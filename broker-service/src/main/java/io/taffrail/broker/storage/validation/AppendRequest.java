@@ -1,5 +1,6 @@
 package io.taffrail.broker.storage.validation;
 
+import io.taffrail.kernel.runtime.WorkTimer;
 import io.taffrail.protocol.records.BatchHeader;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -10,13 +11,19 @@ import org.jspecify.annotations.Nullable;
  * @param batches the bytes between position and limit, big-endian. They are changed in place (base
  *     offset, leader epoch, perhaps timestamps) and must stay untouched until the append returns
  * @param sender equal for all that comes over one connection; null where that is not known
+ * @param timer for the batch's validation and recompression
  */
-public record AppendRequest(ByteBuffer batches, AppendOrigin origin, @Nullable Object sender) {
+public record AppendRequest(
+        ByteBuffer batches, AppendOrigin origin, @Nullable Object sender, WorkTimer timer) {
 
     private static final Object UNKNOWN_SENDER = "unknown";
 
     public AppendRequest(ByteBuffer batches, AppendOrigin origin) {
         this(batches, origin, null);
+    }
+
+    public AppendRequest(ByteBuffer batches, AppendOrigin origin, @Nullable Object sender) {
+        this(batches, origin, sender, WorkTimer.NONE);
     }
 
     /**

@@ -60,20 +60,20 @@ final class MeteredHandler implements ApiHandler {
                     use.count(QuotaKey.PRODUCER_BYTE_RATE, exchange.frameBytes(), nowMs()));
         }
         handler.handle(exchange.translated(exchange.version(), request, use::answer));
-        use.isHandled();
+        use.onHandled();
     }
 
     private long nowMs() {
         return clock.nanoTime() / 1_000_000;
     }
 
-    /** What one request uses. Belongs to the connection's event loop. */
+    /** What one request uses. Its response belongs to the connection's event loop. */
     private final class Use implements RequestQuota {
 
         private final Exchange exchange;
         private final String user;
         private final long startNs = clock.nanoTime();
-        private long handledNs = -1;
+        private boolean isHandled;
 
         Use(Exchange exchange) {
             this.exchange = exchange;
@@ -85,18 +85,33 @@ final class MeteredHandler implements ApiHandler {
             return quotas.fetchBytesLeft(user, exchange.clientId(), nowMs());
         }
 
-        /** What is left to do is done elsewhere, or waits. */
-        void isHandled() {
-            handledNs = clock.nanoTime() - startNs;
+        @Override
+        public long start() {
+            return clock.nanoTime();
+        }
+
+        @Override
+        public void stop(long workStartNs) {
+            count(
+                    QuotaKey.REQUEST_PERCENTAGE,
+                    (clock.nanoTime() - workStartNs) * SHARE_PER_NS,
+                    nowMs());
+        }
+
+        /** The handler has responded or returned. Later work is timed where it is done. */
+        void onHandled() {
+            if (!isHandled) {
+                isHandled = true;
+                stop(startNs);
+            }
         }
 
         void answer(@Nullable ApiMessage answer) {
-            long nowNs = clock.nanoTime();
-            long workNs = handledNs < 0 ? nowNs - startNs : handledNs;
-            long nowMs = nowNs / 1_000_000;
+            onHandled();
+            long nowMs = nowMs();
             long waitMs =
                     Math.max(
-                            count(QuotaKey.REQUEST_PERCENTAGE, workNs * SHARE_PER_NS, nowMs),
+                            count(QuotaKey.REQUEST_PERCENTAGE, 0, nowMs),
                             countBytes(answer, nowMs));
             if (answer == null) {
                 exchange.pauseReading(waitMs);

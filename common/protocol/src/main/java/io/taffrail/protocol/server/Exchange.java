@@ -370,12 +370,15 @@ public final class Exchange {
      * for its whole timeout. On the event loop.
      */
     public void attempt(Runnable work) {
+        RequestQuota quota = shared.quota;
+        long startNs = quota.start();
         try {
             work.run();
         } catch (RuntimeException failure) {
             LOG.error("{} v{} failed", api.name(), version, failure);
             refuse("the request could not be processed");
         }
+        quota.stop(startNs);
     }
 
     /**

@@ -1,7 +1,9 @@
 package io.taffrail.protocol.server;
 
-/** The quotas of a request's client, for the code that builds the response. Any thread. */
-public interface RequestQuota {
+import io.taffrail.kernel.runtime.WorkTimer;
+
+/** The quotas of a request's client, for the code that works on the request. Any thread. */
+public interface RequestQuota extends WorkTimer {
 
     RequestQuota UNLIMITED = () -> Integer.MAX_VALUE;
 

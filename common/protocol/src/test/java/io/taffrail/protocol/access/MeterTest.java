@@ -25,6 +25,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.message.EndTxnRequestData;
+import org.apache.kafka.common.message.EndTxnResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
@@ -46,6 +49,7 @@ class MeterTest {
 
     private final SetClock clock = new SetClock();
     private volatile AccessImage image = AccessImage.EMPTY;
+    private final AtomicReference<Exchange> delegated = new AtomicReference<>();
     private WireServer server;
 
     @BeforeEach
@@ -56,7 +60,9 @@ class MeterTest {
                 List.of(
                         new ApiVersionsHandler(
                                 router, () -> new ApiVersionsHandler.Features(-1, List.of()))));
-        router.add(Meter.before(List.of(new Working(), new Fetching()), quotas, clock));
+        router.add(
+                Meter.before(
+                        List.of(new Working(), new Fetching(), new Delegating()), quotas, clock));
         server =
                 WireServer.start(
                         ServerConfig.on("127.0.0.1", 0), router, clock, RequestObserver.NONE);
@@ -126,6 +132,30 @@ class MeterTest {
     }
 
     @Test
+    void workOnAnotherThreadCountsAndWaitingDoesNot() {
+        limit(new QuotaEntity("ANONYMOUS", null, null), QuotaKey.REQUEST_PERCENTAGE, 0.0995);
+        try (var client = new NodeClient(ClientConfig.named("app"))) {
+            var response =
+                    client.send(
+                            new NodeAddress("127.0.0.1", server.port()),
+                            new EndTxnRequestData(),
+                            EndTxnResponseData.class);
+            await().until(() -> delegated.get() != null);
+            Exchange exchange = delegated.get();
+            // The handler has returned once its event loop runs something else.
+            exchange.executor().submit(() -> {}).syncUninterruptibly();
+            clock.advance(60_000);
+
+            long startNs = exchange.quota().start();
+            clock.advance(WORK_MS);
+            exchange.quota().stop(startNs);
+            exchange.respond(new EndTxnResponseData());
+
+            assertThat(response.join().throttleTimeMs()).isEqualTo(50);
+        }
+    }
+
+    @Test
     void whatANodeAsksForOthersIsCountedWhereTheyCameIn() {
         limit(new QuotaEntity("ANONYMOUS", null, null), QuotaKey.REQUEST_PERCENTAGE, 0.01);
         try (var node = new NodeClient(ClientConfig.named("gateway-7@12"))) {
@@ -184,6 +214,20 @@ class MeterTest {
         public void handle(Exchange exchange) {
             clock.advance(WORK_MS);
             exchange.respond(new HeartbeatResponseData());
+        }
+    }
+
+    /** Leaves its requests to the test's thread. */
+    private final class Delegating implements ApiHandler {
+
+        @Override
+        public ApiRange range() {
+            return ApiRange.of(ApiKeys.END_TXN, 0, 5);
+        }
+
+        @Override
+        public void handle(Exchange exchange) {
+            delegated.set(exchange);
         }
     }
 
