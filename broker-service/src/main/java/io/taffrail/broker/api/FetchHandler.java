@@ -1,5 +1,6 @@
 package io.taffrail.broker.api;
 
+import io.netty.util.concurrent.EventExecutor;
 import io.taffrail.broker.api.FetchSession.Key;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.replication.ReplicationThrottle;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -90,6 +92,10 @@ final class FetchHandler implements ApiHandler {
         if (lookup.error() != Errors.NONE) {
             exchange.respond(new FetchResponseData().setErrorCode(lookup.error().code()));
             return;
+        }
+        if (lookup.session() != null && !lookup.incremental()) {
+            EventExecutor loop = exchange.executor();
+            sessions.scheduleExpiry((task, ms) -> loop.schedule(task, ms, TimeUnit.MILLISECONDS));
         }
         new Fetching(exchange, request, asked, lookup, partitions, replicas, throttle, clock)
                 .begin();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -37,6 +38,7 @@ final class FetchSessions {
             new LinkedHashMap<>(16, 0.75f, true);
 
     private final Set<Integer> ofFollowers = new HashSet<>();
+    private boolean isExpiryScheduled;
 
     /**
      * What a request is served from: an error, a session, or neither for a full fetch without a
@@ -138,6 +140,27 @@ final class FetchSessions {
 
     private boolean isIdle(FetchSession session) {
         return session.usedMs() <= clock.nowMs() - EVICTABLE_AFTER_MS;
+    }
+
+    /**
+     * Expires the present sessions even if no more requests arrive.
+     *
+     * @param timer runs a task after that many milliseconds
+     */
+    synchronized void scheduleExpiry(ObjLongConsumer<Runnable> timer) {
+        if (isExpiryScheduled || sessions.isEmpty()) {
+            return;
+        }
+        isExpiryScheduled = true;
+        long leftMs =
+                sessions.firstEntry().getValue().usedMs() + EVICTABLE_AFTER_MS - clock.nowMs();
+        timer.accept(() -> onExpiryDue(timer), Math.clamp(leftMs, 1, EVICTABLE_AFTER_MS));
+    }
+
+    private synchronized void onExpiryDue(ObjLongConsumer<Runnable> timer) {
+        isExpiryScheduled = false;
+        expire();
+        scheduleExpiry(timer);
     }
 
     /** Returns the memory of abandoned sessions to the pool. */

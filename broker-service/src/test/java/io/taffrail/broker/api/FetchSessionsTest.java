@@ -6,8 +6,10 @@ import io.taffrail.broker.api.FetchSession.Key;
 import io.taffrail.broker.api.FetchSessions.Lookup;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.runtime.Clock;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.SplittableRandom;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -44,6 +46,29 @@ class FetchSessionsTest {
         assertThat(sessions.begin(consumer.id(), 1, Map.of(), List.of(), false, false).error())
                 .isEqualTo(Errors.FETCH_SESSION_ID_NOT_FOUND);
         assertThat(memory.takenBytes()).isEqualTo(3 * FetchSession.heapBytes(ORDERS));
+    }
+
+    @Test
+    void sessionsExpireWithoutAnotherRequest() {
+        Queue<Runnable> due = new ArrayDeque<>();
+        long startMs = clock.nowMs;
+        create(ORDERS);
+        clock.nowMs += 50_000;
+        create(TRADES);
+
+        sessions.scheduleExpiry((task, ms) ->
+                due.add(() -> {
+                    clock.nowMs += ms;
+                    task.run();
+                }));
+
+        due.remove().run();
+        assertThat(clock.nowMs - startMs).isEqualTo(120_000);
+        assertThat(memory.takenBytes()).isEqualTo(FetchSession.heapBytes(TRADES));
+        due.remove().run();
+        assertThat(clock.nowMs - startMs).isEqualTo(170_000);
+        assertThat(memory.takenBytes()).isZero();
+        assertThat(due).isEmpty();
     }
 
     @Test
