@@ -20,7 +20,9 @@ import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPar
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
 import org.apache.kafka.common.message.DeleteRecordsResponseData;
 import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResult;
+import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResultCollection;
 import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTopicResult;
+import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTopicResultCollection;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
@@ -49,10 +51,15 @@ final class DeleteRecordsHandler implements ApiHandler {
     @Override
     public void handle(Exchange exchange) {
         var request = exchange.request(DeleteRecordsRequestData.class);
-        var response = new DeleteRecordsResponseData();
+        var response =
+                new DeleteRecordsResponseData()
+                        .setTopics(
+                                new DeleteRecordsTopicResultCollection(capacity(request.topics())));
         List<CompletableFuture<?>> answers = new ArrayList<>();
         for (DeleteRecordsTopic topic : request.topics()) {
             var answered = new DeleteRecordsTopicResult().setName(topic.name());
+            answered.setPartitions(
+                    new DeleteRecordsPartitionResultCollection(capacity(topic.partitions())));
             response.topics().add(answered);
             for (DeleteRecordsPartition asked : topic.partitions()) {
                 var answer =
@@ -65,6 +72,11 @@ final class DeleteRecordsHandler implements ApiHandler {
         }
         CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
                 .whenComplete((done, failure) -> exchange.respond(response));
+    }
+
+    /** Kafka's keyed collections take quadratic time or worse to grow, and grow early. */
+    private static int capacity(List<?> listed) {
+        return listed.size() + 2;
     }
 
     private CompletableFuture<?> delete(

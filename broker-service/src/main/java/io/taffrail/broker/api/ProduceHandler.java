@@ -9,6 +9,7 @@ import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.broker.storage.validation.FaultBudget;
 import io.taffrail.broker.storage.validation.RecordFault;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.kernel.fault.Rejection;
@@ -217,6 +218,7 @@ final class ProduceHandler implements ApiHandler {
         private final ProduceResponseData response = new ProduceResponseData();
         // One for the handler itself, so that no early result can finish the request.
         private final AtomicInteger openParts = new AtomicInteger(1);
+        private final FaultBudget faults = new FaultBudget();
         private volatile boolean failed;
 
         Production(Exchange exchange, ProduceRequestData request) {
@@ -283,9 +285,10 @@ final class ProduceHandler implements ApiHandler {
                                 .setLogAppendTimeMs(appended.logAppendTimeMs())
                                 .setLogStartOffset(appended.logStartOffset());
                 case Refused refused -> {
-                    refuse(answer, refused.rejected());
+                    Refused described = faults.limit(refused);
+                    refuse(answer, described.rejected());
                     refusals.note(partition.id().topic(), refused.rejected());
-                    name(answer, refused.records());
+                    name(answer, described.records());
                     if (refused.rejected().reason() == Rejection.NOT_LEADER_OR_FOLLOWER) {
                         nameLeader(answer, partition);
                     }

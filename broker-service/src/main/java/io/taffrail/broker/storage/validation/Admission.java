@@ -27,6 +27,7 @@ public final class Admission {
 
     private final BatchValidator validator;
     private final BatchHeader header = new BatchHeader();
+    private final FaultBudget faultsOfTurn = new FaultBudget();
 
     /** Of this turn: what comes behind a batch that may pass later must not pass before it. */
     private final Set<Object> heldLines = new HashSet<>();
@@ -37,6 +38,7 @@ public final class Admission {
 
     /** Other appends come, in a write of their own. */
     public void beginTurn() {
+        faultsOfTurn.reset();
         if (!heldLines.isEmpty()) {
             heldLines.clear();
         }
@@ -60,9 +62,10 @@ public final class Admission {
         }
         if (validator.mayPass()) {
             heldLines.add(request.line());
-            return new Refused(rejected, validator.recordFaults(), Awaited.SCHEMAS);
+            return faultsOfTurn.limit(
+                    new Refused(rejected, validator.recordFaults(), Awaited.SCHEMAS));
         }
-        return new Refused(rejected, validator.recordFaults());
+        return faultsOfTurn.limit(new Refused(rejected, validator.recordFaults()));
     }
 
     private @Nullable Refused ofEarlierCoordinator(AppendRequest request, int leaderEpoch) {

@@ -1,6 +1,7 @@
 package io.taffrail.protocol.api;
 
 import io.taffrail.kernel.access.AccessRules;
+import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.protocol.errors.Refusal;
 import io.taffrail.protocol.link.ControllerLink;
 import io.taffrail.protocol.server.ApiHandler;
@@ -10,7 +11,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.message.DeleteAclsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -25,10 +28,18 @@ public final class AclHandler implements ApiHandler {
             new SecurityDisabledException(
                     "no authorizer is configured, so there are no ACLs and all operations are allowed");
 
+    /** DeleteAcls returns an ACL once for each filter that matches it. */
+    private static final int REPEATED_MATCHES_MAX = 20_000;
+
     private final ApiHandler withAuthorizer;
+    private final Supplier<MetadataImage> images;
     private final Supplier<AccessRules> rules;
 
-    private AclHandler(ApiHandler withAuthorizer, Supplier<AccessRules> rules) {
+    private AclHandler(
+            ApiHandler withAuthorizer,
+            Supplier<MetadataImage> images,
+            Supplier<AccessRules> rules) {
+        this.images = images;
         this.withAuthorizer = withAuthorizer;
         this.rules = rules;
     }
@@ -43,7 +54,7 @@ public final class AclHandler implements ApiHandler {
                         new DescribeAclsHandler(link::image),
                         ForwardingHandler.of(ApiKeys.CREATE_ACLS, 1, 3, link),
                         ForwardingHandler.of(ApiKeys.DELETE_ACLS, 1, 3, link))
-                .map(handler -> (ApiHandler) new AclHandler(handler, rules))
+                .map(handler -> (ApiHandler) new AclHandler(handler, link::image, rules))
                 .toList();
     }
 
@@ -61,10 +72,35 @@ public final class AclHandler implements ApiHandler {
 
     @Override
     public void handle(Exchange exchange) {
-        if (rules.get().settings().areAclsOn()) {
-            withAuthorizer.handle(exchange);
+        ApiMessage request = exchange.request(ApiMessage.class);
+        if (!rules.get().settings().areAclsOn()) {
+            exchange.respond(disabled(exchange.version(), request));
+        } else if (request instanceof DeleteAclsRequestData delete && matchesTooOften(delete)) {
+            exchange.respond(
+                    exchange.rejection(
+                            new PolicyViolationException(
+                                    "the %d filters overlap in more than %d matches: send fewer filters at once"
+                                            .formatted(
+                                                    delete.filters().size(),
+                                                    REPEATED_MATCHES_MAX))));
         } else {
-            exchange.respond(disabled(exchange.version(), exchange.request(ApiMessage.class)));
+            withAuthorizer.handle(exchange);
         }
+    }
+
+    private boolean matchesTooOften(DeleteAclsRequestData request) {
+        var acls = images.get().access().acls();
+        long matchesLeft = (long) acls.size() + REPEATED_MATCHES_MAX;
+        for (var listed : request.filters()) {
+            try {
+                matchesLeft -= acls.stream().filter(AclMessages.filter(listed)::selects).count();
+            } catch (IllegalArgumentException invalid) {
+                // It matches nothing, and the controller reports why.
+            }
+            if (matchesLeft < 0) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -385,7 +385,7 @@ public final class Exchange {
      * A response that reports the error for everything in the request. It is logged too, because
      * many responses have no field for a message.
      */
-    ApiMessage rejection(ApiException error) {
+    public ApiMessage rejection(ApiException error) {
         LOG.info("rejecting {} from {}: {}", api.name(), peer(), error.getMessage());
         ApiMessage rejection =
                 ApiKeys.hasId(api.key())

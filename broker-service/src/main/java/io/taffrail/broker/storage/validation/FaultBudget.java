@@ -1,0 +1,42 @@
+package io.taffrail.broker.storage.validation;
+
+import io.taffrail.broker.storage.validation.AppendResult.Refused;
+import io.taffrail.kernel.fault.Rejected;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Limits the heap that the descriptions of many rejected batches take together. They can be far
+ * larger than the batches. Any thread.
+ */
+public final class FaultBudget {
+
+    private static final long BYTES_MAX = 8 << 20;
+
+    private static final int FAULT_BYTES = 64;
+    private static final String OMITTED =
+            "too many batches were rejected at once to say why: send this one alone";
+
+    private final AtomicLong usedBytes = new AtomicLong();
+
+    /** The rejection as it is, or with only its error code once the budget is used up. */
+    public Refused limit(Refused refused) {
+        if (refused.records().isEmpty()) {
+            return refused;
+        }
+        long bytes = refused.rejected().message().length();
+        for (RecordFault fault : refused.records()) {
+            bytes += FAULT_BYTES + (fault.message() == null ? 0 : fault.message().length());
+        }
+        return usedBytes.getAndAdd(bytes) < BYTES_MAX
+                ? refused
+                : new Refused(
+                        new Rejected(refused.rejected().reason(), OMITTED),
+                        List.of(),
+                        refused.awaited());
+    }
+
+    void reset() {
+        usedBytes.set(0);
+    }
+}
