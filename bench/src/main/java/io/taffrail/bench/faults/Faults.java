@@ -12,7 +12,7 @@ final class Faults {
     private static final int QUIET_S = 8;
     private static final String FEATURES =
             "(kill|pause-3|restart)-(leader|follower|controller|gateway)|fill-disks"
-                    + "|add-partition|purge|vanish-.*|replace-workers|degraded-.*|pause-coordinators|join";
+                    + "|add-partition|purge|vanish-.*|replace-workers|degraded-.*|slow-clients|pause-coordinators|join";
 
     private Faults() {}
 
@@ -27,6 +27,7 @@ final class Faults {
         all.addAll(DiskFaults.all());
         all.addAll(FullDisks.all());
         all.addAll(TopicFaults.all());
+        all.add(SlowClients.fault());
         all.addAll(LostDisks.all());
         all.addAll(Clocks.all());
         all.addAll(BitFlips.all());
