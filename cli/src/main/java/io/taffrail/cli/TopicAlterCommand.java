@@ -88,10 +88,16 @@ final class TopicAlterCommand implements Callable<Integer> {
                                     .get(resource()));
             var topicEffects = new TopicEffects(admin, described);
             List<Change> changes = changes(topicEffects, settings, described.partitions().size());
+            List<String> inherited =
+                    unset.stream()
+                            .map(settings::get)
+                            .filter(Objects::nonNull)
+                            .map(setting -> topicEffects.inheritedValues(setting).toString())
+                            .toList();
             // All changes are checked before the first one is made.
             alter(admin, true);
             if (planned.confirm(
-                    Plan.of("alter_topic", "topic_id", described.topicId(), "changes", changes)
+                    Plan.of("alter_topic", "topic_id", described.topicId(), "changes", changes, "inherited", inherited)
                             .withEffects(() -> effects(topicEffects, settings, changes)))) {
                 alter(admin, false);
             }

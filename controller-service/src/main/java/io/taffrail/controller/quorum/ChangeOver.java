@@ -33,6 +33,7 @@ final class ChangeOver implements GrpcServices.Customizer {
     private static final Duration QUIET = Duration.ofMinutes(10);
 
     private static final Duration NOTICE_VALIDITY = Duration.ofMinutes(1);
+    private static final long CHECK_S = 10;
 
     private final SslContext encrypting;
     private final Duration quiet;
@@ -113,13 +114,28 @@ final class ChangeOver implements GrpcServices.Customizer {
         noticeEndNs = System.nanoTime() + NOTICE_VALIDITY.toNanos();
     }
 
+    private boolean allowsPlain() {
+        return !isOver || System.nanoTime() - noticeEndNs < 0;
+    }
+
     private boolean takesPlain(Channel channel) {
-        if (isOver && System.nanoTime() - noticeEndNs >= 0) {
+        if (!allowsPlain()) {
             return false;
         }
         plain.incrementAndGet();
+        // A connection must not outlast the transition that admitted it.
+        var check =
+                channel.eventLoop()
+                        .scheduleWithFixedDelay(
+                                () -> {
+                                    if (!allowsPlain()) {
+                                        var _ = channel.close();
+                                    }
+                                },
+                                CHECK_S, CHECK_S, TimeUnit.SECONDS);
         channel.closeFuture()
                 .addListener(closed -> {
+check.cancel(false);
                     lastPlainNs = System.nanoTime();
                     plain.decrementAndGet();
                 });

@@ -1,5 +1,7 @@
 package io.taffrail.schema;
 
+import java.util.List;
+import java.util.stream.IntStream;
 import io.taffrail.schema.Reference.Pin;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,11 @@ final class LatestReferences {
         RegisteredSchema known =
                 image.schema(Subject.parse(schema.subject()).context(), schema.id());
         if (known != null && known.content().guid().equals(schema.content().guid())) {
-            return schema.with(known.references());
+            List<Reference> own = schema.references();
+            return schema.with(
+                    IntStream.range(0, own.size())
+                            .mapToObj(i -> own.get(i).pin() == Pin.RECORDED ? own.get(i) : known.references().get(i))
+                            .toList());
         }
         return schema.with(
                 schema.references().stream()

@@ -90,6 +90,19 @@ class LatestReferencesTest {
         assertThat(image.withPinsToRecord()).isEmpty();
     }
 
+    @Test
+    void aSchemaWithAMissingReferenceIsRecordedOnlyOnce() throws Exception {
+        money(1, 1, false);
+        read(
+                "payment",
+                1,
+                "'id':2,'schema':'p','references':[{'name':'Money','subject':'money','version':-1},{'name':'B','subject':'gone','version':-1}]");
+
+        image = image.evolve(new SchemaWritten(image.withPinsToRecord().getFirst()));
+
+        assertThat(image.withPinsToRecord()).isEmpty();
+    }
+
     private RegisteredSchema payment() {
         return image.versions("payment").get(1);
     }

@@ -63,9 +63,7 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
                             "topic_id",
                             topic == null ? null : topic.id(),
                             "changes",
-                            change.differences(),
-                            "may_delete_records",
-                            change.mayDeleteRecords()));
+                            change.differences()));
         }
         return new Plan("import_topics", targets);
     }

@@ -1,5 +1,6 @@
 package io.taffrail.gateway.registry;
 
+import java.util.List;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.fault.Rejection;
@@ -88,7 +89,7 @@ public final class RegistrySchemas implements KnownSchemas {
     public Answer<Optional<KnownSchema>> latest(String subject) {
         return answer(() -> {
             RegistryImage image = registry.known();
-            return Optional.ofNullable(image.latest(image.resolve(subject)))
+            return Optional.ofNullable(image.latest(target(image, subject)))
                     .map(each -> known(image, each));
         });
     }
@@ -97,7 +98,7 @@ public final class RegistrySchemas implements KnownSchemas {
     public Answer<Optional<KnownSchema>> version(String subject, int version) {
         return answer(() -> {
             RegistryImage image = registry.current();
-            return Optional.ofNullable(image.versions(image.resolve(subject)).get(version))
+            return Optional.ofNullable(image.versions(target(image, subject)).get(version))
                     .map(each -> known(image, each));
         });
     }
@@ -189,31 +190,52 @@ public final class RegistrySchemas implements KnownSchemas {
         return known;
     }
 
-    /** Each context has its own ids, so an id can mean several schemas. */
+    /**
+     * Each context has its own ids, so an id can mean several schemas. The topic's own subject
+     * decides, then its alias, then the closest subject. If two other contexts are equally close,
+     * none does.
+     */
     private Optional<RelatedSchema> closest(RegistryImage image, Use use) {
-        String alias = image.resolve(Affinity.subject(use.topic(), use.isKey()));
-        RegisteredSchema closest = null;
-        Affinity best = Affinity.NONE;
-        for (String context : SchemaLookup.contexts(image)) {
-            for (RegisteredSchema each : image.versionsOf(context, use.id())) {
-                Affinity affinity =
-                        Affinity.of(
-                                each.subject(),
-                                use.topic(),
-                                use.isKey(),
-                                alias,
-                                name -> RecordName.isOf(each, name));
-                if (closest == null
-                        || affinity.compareTo(best) > 0
-                        || each.subject().equals(alias)) {
-                    closest = each;
-                    best = affinity;
+        String own = Affinity.subject(use.topic(), use.isKey());
+        String alias = image.resolve(own);
+        for (String subject : List.of(own, alias)) {
+            for (RegisteredSchema each : image.versions(subject).values()) {
+                if (each.id() == use.id()) {
+                    return Optional.of(new RelatedSchema(known(image, each), Affinity.TOPIC));
                 }
             }
         }
-        return closest == null
+        RegisteredSchema closest = null;
+        Affinity best = Affinity.NONE;
+        boolean isAmbiguous = false;
+        for (String context : SchemaLookup.contexts(image)) {
+            for (RegisteredSchema each : image.versionsOf(context, use.id())) {
+                Affinity affinity =
+                        Affinity.of(each.subject(), use.topic(), use.isKey(), alias, name -> RecordName.isOf(each, name));
+                if (closest == null || affinity.compareTo(best) > 0) {
+                    closest = each;
+                    best = affinity;
+                    isAmbiguous = false;
+                } else if (affinity == best && !Subject.parse(closest.subject()).isInDefaultContext()) {
+                    isAmbiguous |= !each.content().hasDefinitionOf(closest.content());
+                }
+            }
+        }
+        return closest == null || isAmbiguous
                 ? Optional.empty()
                 : Optional.of(new RelatedSchema(known(image, closest), best));
+    }
+
+    /** An earlier release allowed an alias whose ids collide with those of its own versions. */
+    private static String target(RegistryImage image, String subject) {
+        String target = image.resolve(subject);
+        boolean isElsewhere = !Subject.parse(target).context().equals(Subject.parse(subject).context());
+        if (isElsewhere && !image.versions(subject).isEmpty()) {
+            throw Refusal.notPermitted(
+                    "subject %s has versions, and is also an alias of %s, whose ids have another meaning: remove the alias"
+                            .formatted(subject, target));
+        }
+        return target;
     }
 
     /** Reads the log to its end at most once per image, since many bytes only look like an id. */

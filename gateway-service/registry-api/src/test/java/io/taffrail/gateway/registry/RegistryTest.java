@@ -268,6 +268,9 @@ class RegistryTest {
                 .isEqualTo("\"int\"");
         assertThatThrownBy(() -> one.registry().change(SettingChanges.config("other", alias)))
                 .hasMessageContaining("another context");
+
+        one.registry().change(SettingChanges.withoutConfig("orders-value"));
+        assertThat(new RegistrySchemas(one.registry(), one.parsing()).inTopic("orders", false, target.id())).isNull();
     }
 
     @Test

@@ -1,5 +1,11 @@
 package io.taffrail.gateway.rest.v3;
 
+import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.stream.Stream;
+import io.taffrail.plan.Plan;
+import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
+import io.taffrail.kernel.metadata.ConfigResource;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.ExampleObject;
@@ -167,7 +173,7 @@ public final class TopicDefinitionsController {
         if (!plan.objections().isEmpty()) {
             throw Cluster.invalid(inShort(plan.objections()));
         }
-        String planId = planRequest.verify(plan.targets(image));
+        String planId = planRequest.verify(targets(plan, image));
         imports.check(plan.changes());
         if (!dryRun) {
             imports.carryOut(plan.changes());
@@ -190,6 +196,22 @@ public final class TopicDefinitionsController {
                                         change.differences()))
                         .toList(),
                 planId);
+    }
+
+    /** With the effective values of the settings, which a topic may inherit. */
+    private Plan targets(ImportPlan plan, MetadataImage image) {
+        Map<ConfigResource, List<ConfigChange>> settings = new LinkedHashMap<>();
+        for (TopicChange change : plan.changes()) {
+            if (!change.isNew()) {
+                settings.put(
+                        ConfigResource.topic(change.wanted().name()),
+                        change.differences().stream().map(each -> new ConfigChange(each.name(), each.after())).toList());
+            }
+        }
+        Plan own = plan.targets(image);
+        return new Plan(
+                own.operation(),
+                Stream.concat(own.targets().stream(), new ConfigPlans(cluster).plan(settings).targets().stream()).toList());
     }
 
     private static String inShort(List<String> objections) {
