@@ -97,7 +97,14 @@ final class TopicAlterCommand implements Callable<Integer> {
             // All changes are checked before the first one is made.
             alter(admin, true);
             if (planned.confirm(
-                    Plan.of("alter_topic", "topic_id", described.topicId(), "changes", changes, "inherited", inherited)
+                    Plan.of(
+                                    "alter_topic",
+                                    "topic_id",
+                                    described.topicId(),
+                                    "changes",
+                                    changes,
+                                    "inherited",
+                                    inherited)
                             .withEffects(() -> effects(topicEffects, settings, changes)))) {
                 alter(admin, false);
             }

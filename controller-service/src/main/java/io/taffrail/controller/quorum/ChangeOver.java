@@ -132,10 +132,12 @@ final class ChangeOver implements GrpcServices.Customizer {
                                         var _ = channel.close();
                                     }
                                 },
-                                CHECK_S, CHECK_S, TimeUnit.SECONDS);
+                                CHECK_S,
+                                CHECK_S,
+                                TimeUnit.SECONDS);
         channel.closeFuture()
                 .addListener(closed -> {
-check.cancel(false);
+                    check.cancel(false);
                     lastPlainNs = System.nanoTime();
                     plain.decrementAndGet();
                 });

@@ -1,8 +1,8 @@
 package io.taffrail.schema;
 
+import io.taffrail.schema.Reference.Pin;
 import java.util.List;
 import java.util.stream.IntStream;
-import io.taffrail.schema.Reference.Pin;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,10 @@ final class LatestReferences {
             List<Reference> own = schema.references();
             return schema.with(
                     IntStream.range(0, own.size())
-                            .mapToObj(i -> own.get(i).pin() == Pin.RECORDED ? own.get(i) : known.references().get(i))
+                            .mapToObj(i ->
+                                    own.get(i).pin() == Pin.RECORDED
+                                            ? own.get(i)
+                                            : known.references().get(i))
                             .toList());
         }
         return schema.with(

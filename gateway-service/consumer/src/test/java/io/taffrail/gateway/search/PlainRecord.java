@@ -142,8 +142,11 @@ record PlainRecord(long offset, String key, String json, String header) {
     private static boolean holds(
             String operator, String written, boolean isString, String operand) {
         if (operator.equals("=")) {
-            boolean areDecimals = !isString && isNumber(operand) && !(written + operand).contains("e");
-            return areDecimals ? new BigDecimal(written).compareTo(new BigDecimal(operand)) == 0 : written.equals(operand);
+            boolean areDecimals =
+                    !isString && isNumber(operand) && !(written + operand).contains("e");
+            return areDecimals
+                    ? new BigDecimal(written).compareTo(new BigDecimal(operand)) == 0
+                    : written.equals(operand);
         }
         boolean areNumbers = isNumber(written) && isNumber(operand);
         if (operator.equals("!=")) {

@@ -1,6 +1,5 @@
 package io.taffrail.gateway.registry;
 
-import java.util.List;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.fault.Rejection;
@@ -18,6 +17,7 @@ import io.taffrail.schema.rules.Refusal;
 import io.taffrail.schema.rules.Registration;
 import io.taffrail.schema.rules.SchemaLookup;
 import io.taffrail.schema.rules.SchemaRequest;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -211,12 +211,18 @@ public final class RegistrySchemas implements KnownSchemas {
         for (String context : SchemaLookup.contexts(image)) {
             for (RegisteredSchema each : image.versionsOf(context, use.id())) {
                 Affinity affinity =
-                        Affinity.of(each.subject(), use.topic(), use.isKey(), alias, name -> RecordName.isOf(each, name));
+                        Affinity.of(
+                                each.subject(),
+                                use.topic(),
+                                use.isKey(),
+                                alias,
+                                name -> RecordName.isOf(each, name));
                 if (closest == null || affinity.compareTo(best) > 0) {
                     closest = each;
                     best = affinity;
                     isAmbiguous = false;
-                } else if (affinity == best && !Subject.parse(closest.subject()).isInDefaultContext()) {
+                } else if (affinity == best
+                        && !Subject.parse(closest.subject()).isInDefaultContext()) {
                     isAmbiguous |= !each.content().hasDefinitionOf(closest.content());
                 }
             }
@@ -229,7 +235,8 @@ public final class RegistrySchemas implements KnownSchemas {
     /** An earlier release allowed an alias whose ids collide with those of its own versions. */
     private static String target(RegistryImage image, String subject) {
         String target = image.resolve(subject);
-        boolean isElsewhere = !Subject.parse(target).context().equals(Subject.parse(subject).context());
+        boolean isElsewhere =
+                !Subject.parse(target).context().equals(Subject.parse(subject).context());
         if (isElsewhere && !image.versions(subject).isEmpty()) {
             throw Refusal.notPermitted(
                     "subject %s has versions, and is also an alias of %s, whose ids have another meaning: remove the alias"

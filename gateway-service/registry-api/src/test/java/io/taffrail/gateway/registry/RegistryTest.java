@@ -270,7 +270,10 @@ class RegistryTest {
                 .hasMessageContaining("another context");
 
         one.registry().change(SettingChanges.withoutConfig("orders-value"));
-        assertThat(new RegistrySchemas(one.registry(), one.parsing()).inTopic("orders", false, target.id())).isNull();
+        assertThat(
+                        new RegistrySchemas(one.registry(), one.parsing())
+                                .inTopic("orders", false, target.id()))
+                .isNull();
     }
 
     @Test

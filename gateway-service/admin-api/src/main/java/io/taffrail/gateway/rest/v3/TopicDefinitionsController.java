@@ -1,11 +1,5 @@
 package io.taffrail.gateway.rest.v3;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.stream.Stream;
-import io.taffrail.plan.Plan;
-import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
-import io.taffrail.kernel.metadata.ConfigResource;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.ExampleObject;
@@ -20,16 +14,22 @@ import io.taffrail.gateway.definition.ImportPlan;
 import io.taffrail.gateway.definition.TopicChange;
 import io.taffrail.gateway.definition.TopicDefinition;
 import io.taffrail.gateway.http.PlanRequest;
+import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.rest.v3.OperationResources.ImportedTopic;
 import io.taffrail.gateway.rest.v3.OperationResources.TopicImport;
+import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
+import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -205,13 +205,18 @@ public final class TopicDefinitionsController {
             if (!change.isNew()) {
                 settings.put(
                         ConfigResource.topic(change.wanted().name()),
-                        change.differences().stream().map(each -> new ConfigChange(each.name(), each.after())).toList());
+                        change.differences().stream()
+                                .map(each -> new ConfigChange(each.name(), each.after()))
+                                .toList());
             }
         }
         Plan own = plan.targets(image);
         return new Plan(
                 own.operation(),
-                Stream.concat(own.targets().stream(), new ConfigPlans(cluster).plan(settings).targets().stream()).toList());
+                Stream.concat(
+                                own.targets().stream(),
+                                new ConfigPlans(cluster).plan(settings).targets().stream())
+                        .toList());
     }
 
     private static String inShort(List<String> objections) {
