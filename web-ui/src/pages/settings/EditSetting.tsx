@@ -42,7 +42,7 @@ export function EditSetting(props: EditSettingProps) {
       </Field>
       {isOwn && (
         <label className={styles.reset}>
-          <input type="checkbox" checked={isReset} onChange={(event) => setReset(event.target.checked)} /> Reset to the inherited value
+          <input type="checkbox" checked={isReset} onChange={(event) => setReset(event.target.checked)} /> Reset to default
         </label>
       )}
     </Confirm>
