@@ -56,11 +56,11 @@ public final class EndedThreads {
         }
     }
 
-    /** A node with its own main class gets one of the errors that every JVM preallocates. */
+    /** A node with its own main class gets a preallocated error, but none that ends the node. */
     private static ObjectReference errorIn(VirtualMachine node) {
         List<ReferenceType> here = node.classesByName(EndedThreads.class.getName());
         return here.isEmpty()
-                ? node.classesByName(OutOfMemoryError.class.getName())
+                ? node.classesByName(InternalError.class.getName())
                         .getFirst()
                         .instances(1)
                         .getFirst()
