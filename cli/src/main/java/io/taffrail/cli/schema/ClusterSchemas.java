@@ -91,13 +91,14 @@ public final class ClusterSchemas {
     }
 
     private Affinity affinity(Use use, ParsedSchema schema, String within) {
-        List<String> subjects = new ArrayList<>();
-        find("/schemas/ids/" + use.id() + "/subjects?deleted=true" + within)
-                .ifPresent(list -> list.forEach(name -> subjects.add(name.asString(""))));
-        String own = Affinity.subject(use.topic(), use.isKey());
-        if (subjects.contains(own)) {
+        String path = "/schemas/ids/" + use.id() + "/subjects?deleted=true";
+        // With a subject, the list has only that subject or the target of its alias.
+        if (find(path + within).filter(list -> !list.isEmpty()).isPresent()) {
             return Affinity.TOPIC;
         }
+        List<String> subjects = new ArrayList<>();
+        find(path).ifPresent(list -> list.forEach(name -> subjects.add(name.asString(""))));
+        String own = Affinity.subject(use.topic(), use.isKey());
         String alias =
                 find("/config/" + encoded(own))
                         .map(config -> config.path("alias").asString(""))
