@@ -33,7 +33,8 @@ export function stateChecks({ page, url, spare, entries, api, tools: { created, 
       await confirm();
       await until("an error or the end of the dialog", async () => (await dialog.count()) === 0 || (await dialog.getByRole("alert").count()) > 0);
     }
-    if ((await dialog.count()) === 0) await until("the announced change", async () => (await state(entry, name)) !== before && ((await entry.result?.(name)) ?? true));
+    const isChanged = async () => (await state(entry, name)) !== before && ((await entry.result?.(name)) ?? true);
+    if ((await dialog.count()) === 0) await until("the announced change", isChanged).catch(async () => check(false, `it announced "${text}", and ${before} became ${await state(entry, name)}`));
     else check((await state(entry, name)) === before, `it reported an error, but changed ${before}`);
   }
 

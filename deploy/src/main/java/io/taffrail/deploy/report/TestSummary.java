@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
@@ -26,6 +27,8 @@ public final class TestSummary {
     static final String MISSING_PROGRAM = "Missing program";
 
     private static final int SLOWEST_SHOWN = 10;
+    private static final int LINES_SHOWN = 12;
+    private static final int COLUMNS_SHOWN = 300;
 
     private record Suite(String name, double seconds) {}
 
@@ -74,7 +77,11 @@ public final class TestSummary {
             problems.addAll(elements(test.getElementsByTagName("error")));
             List<Element> skips = elements(test.getElementsByTagName("skipped"));
             if (!problems.isEmpty()) {
-                failed.add(label + ": " + reason(problems.getFirst()));
+                failed.add(
+                        label
+                                + ": "
+                                + reason(problems.getFirst())
+                                + endOfMessage(problems.getFirst()));
             } else if (!skips.isEmpty()) {
                 skipped.add(label + ": " + reason(skips.getFirst()));
             } else {
@@ -91,6 +98,20 @@ public final class TestSummary {
                 .orElse("no reason given")
                 .replaceFirst(".*Assumption failed: ", "")
                 .strip();
+    }
+
+    /** A test that runs a program quotes its output, which ends with the cause. */
+    private static String endOfMessage(Element failure) {
+        List<String> lines =
+                failure.getAttribute("message")
+                        .lines()
+                        .filter(line -> !line.isBlank())
+                        .skip(1)
+                        .toList();
+        return lines.stream()
+                .skip(Math.max(0, lines.size() - LINES_SHOWN))
+                .map(line -> "\n      " + line.substring(0, Math.min(line.length(), COLUMNS_SHOWN)))
+                .collect(Collectors.joining());
     }
 
     private static List<Element> elements(NodeList nodes) {
