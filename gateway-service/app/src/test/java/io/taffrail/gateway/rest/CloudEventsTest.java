@@ -124,6 +124,7 @@ class CloudEventsTest {
         http.post(path, "[" + EVENT + "]", "Content-Type", BATCH);
         postBinary(path, "x", "ce-partitionkey", "c2");
         http.post("/topics/keyed/records", EVENT, "Content-Type", STRUCTURED);
+        assertThat(http.post(path, "not an event").body()).contains("omit key_from");
         assertThat(http.records("keyed").split("\"key\":"))
                 .satisfiesExactly(
                         head -> assertThat(head).contains("records"),

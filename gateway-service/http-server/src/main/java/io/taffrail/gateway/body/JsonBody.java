@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonFault;
+import io.taffrail.gateway.json.JsonScanner;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
@@ -68,6 +69,14 @@ public final class JsonBody {
      * @throws ProblemException that names the field
      */
     public static <T> T read(byte[] text, Class<T> type, Function<String, Problem> invalidValue) {
+        return read(text, type, invalidValue, Problem::unprocessable);
+    }
+
+    private static <T> T read(
+            byte[] text,
+            Class<T> type,
+            Function<String, Problem> invalidValue,
+            Function<String, Problem> unknownField) {
         JsonFault fault = JsonFault.of(text, 0, text.length);
         if (fault != null) {
             throw new ProblemException(
@@ -81,7 +90,7 @@ public final class JsonBody {
             }
             return request;
         } catch (UnrecognizedPropertyException e) {
-            throw new ProblemException(Problem.unprocessable(unknown(e)));
+            throw new ProblemException(unknownField.apply(unknown(e)));
         } catch (DatabindException e) {
             throw new ProblemException(
                     e.getPath().isEmpty()
@@ -100,6 +109,19 @@ public final class JsonBody {
         }
     }
 
+    /**
+     * Reads a body that may be empty, for the APIs that reject every invalid body with status 400.
+     */
+    public static <T> T readOptional(byte[] text, Class<T> type) {
+        return read(orEmptyObject(text), type, Problem::badRequest, Problem::badRequest);
+    }
+
+    public static byte[] orEmptyObject(byte[] text) {
+        return JsonScanner.skipSpace(text, 0, text.length) == text.length
+                ? new byte[] {'{', '}'}
+                : text;
+    }
+
     private static String unknown(UnrecognizedPropertyException e) {
         String known =
                 e.getKnownPropertyIds().stream()
@@ -107,7 +129,11 @@ public final class JsonBody {
                         .collect(Collectors.toCollection(TreeSet::new))
                         .stream()
                         .collect(Collectors.joining(", "));
-        return "Unrecognized field: " + path(e) + ". The valid fields are " + known + ".";
+        return "Unrecognized field: "
+                + path(e)
+                + (known.isEmpty()
+                        ? ". This request has no fields."
+                        : ". The valid fields are " + known + ".");
     }
 
     private static String mismatch(DatabindException e) {

@@ -7,7 +7,6 @@ import io.taffrail.gateway.body.TextBody;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.json.JsonScanner;
 import io.taffrail.gateway.json.Timestamps;
 import io.taffrail.gateway.link.TopicPartition;
 import java.io.IOException;
@@ -83,8 +82,7 @@ final class ConsumerBody {
     /** An empty body has no fields. */
     static <T> T read(HttpCall call, byte[] body, Class<T> type) throws IOException {
         byte[] text = TextBody.utf8(body, call.request().getContentType());
-        boolean isEmpty = JsonScanner.skipSpace(text, 0, text.length) == text.length;
-        return JsonBody.read(isEmpty ? new byte[] {'{', '}'} : text, type, Problem::unprocessable);
+        return JsonBody.read(JsonBody.orEmptyObject(text), type, Problem::unprocessable);
     }
 
     /** In the order of the entries, without those whose value is null. */

@@ -56,11 +56,14 @@ public final class ProduceEndpoint {
     public void post(HttpCall call, String topicName) throws IOException, InterruptedException {
         boolean hasEnvelopes = NdjsonLines.hasEnvelopes(call);
         boolean isOneValue = !hasEnvelopes && !LINES.contains(call.mediaType());
+        boolean isEvent = EventRequest.isEvent(call);
+        if (call.query("key_from") != null && (!isEvent || CsvRows.isRequested(call))) {
+            throw new ProblemException(
+                    Problem.badRequest(
+                            "key_from names an attribute of a CloudEvent, but the request is not one: send the event's ce- headers, or omit key_from"));
+        }
         if (ProduceRequest.isTombstone(call)
-                && (!isOneValue
-                        || CsvRows.isRequested(call)
-                        || EventRequest.isBatch(call)
-                        || EventRequest.isEvent(call))) {
+                && (!isOneValue || CsvRows.isRequested(call) || isEvent)) {
             throw new ProblemException(
                     Problem.badRequest(
                             "Kafka-Tombstone applies only to a single record without a body: omit it, or use \"value\":null with mode=record"));
@@ -72,7 +75,7 @@ public final class ProduceEndpoint {
             BatchResponse.send(call, text(call, topic, key, rows::records), rows.warnings());
         } else if (EventRequest.isBatch(call)) {
             BatchResponse.send(call, events(call, topic, key), Set.of());
-        } else if (EventRequest.isEvent(call)) {
+        } else if (isEvent) {
             boolean isText = EventRequest.isStructured(call);
             try (Body body =
                     isText ? bodies.readText(call.request()) : bodies.read(call.request())) {
