@@ -104,11 +104,13 @@ public record Effect(String text, boolean isLoss) {
 
     /**
      * @param reader such as {@code queue jobs}
+     * @param unfinished as the records in {@link #ofTopicDeletion}
      */
-    public static Effect ofProgressDeletion(String reader, String topic) {
+    public static Effect ofProgressDeletion(
+            String reader, String topic, List<@Nullable Long> unfinished) {
         return new Effect(
-                "This deletes %s with its progress in topic %s. Its unfinished records are not delivered, but stay in the topic."
-                        .formatted(reader, topic),
+                "This deletes %s with its progress in topic %s. Its unfinished records (%s) are not delivered, but stay in the topic."
+                        .formatted(reader, topic, records(unfinished)),
                 true);
     }
 

@@ -242,7 +242,7 @@ class QueueApiTest {
                         "POST /receive?lock=30||not a duration",
                         "POST /receive?lock=13h||out of range",
                         "POST /receive?wiat=1||wiat",
-                        "POST /receive|{'limit':1}|unknown field",
+                        "POST /receive|{'limit':1}|Unrecognized field: limit",
                         "POST /ack|{}|requires",
                         "POST /ack|{'receipts':[],'delay_ms':1}|delay_ms",
                         "POST /nack|{'receipts':[],'delay_ms':-1}|non-negative",

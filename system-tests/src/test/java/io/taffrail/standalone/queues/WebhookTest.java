@@ -539,7 +539,7 @@ class WebhookTest {
                             body("invalid", ",'concurrency':0"),
                             "1 to 256",
                             body("invalid", ",'headers':{}"),
-                            "unknown field",
+                            "Unrecognized field: headers",
                             body("invalid", ",'configs':{'share.ordering':'all'}"),
                             "share.ordering")
                     .forEach((body, remedy) ->

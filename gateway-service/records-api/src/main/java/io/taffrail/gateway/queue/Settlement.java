@@ -66,7 +66,10 @@ public record Settlement(Kind kind, List<String> receipts, long millis, @Nullabl
         Set<String> known = new HashSet<>(otherFields);
         known.add("receipts");
         known.add(kind.field);
-        List<String> receipts = receipts(fields.only(kind.word(), known), "receipts");
+        List<String> receipts =
+                receipts(
+                        "receipts",
+                        fields.only(kind.word(), known).texts("receipts", "an array of receipts"));
         if (!fields.has("receipts")) {
             throw new IllegalArgumentException(
                     kind.word() + " requires \"receipts\": list the receipts of received records");
@@ -79,8 +82,7 @@ public record Settlement(Kind kind, List<String> receipts, long millis, @Nullabl
     }
 
     /** The receipts in that field; none if it is absent. */
-    public static List<String> receipts(JsonFields fields, String name) {
-        List<String> receipts = fields.texts(name, "an array of receipts");
+    public static List<String> receipts(String name, @Nullable List<String> receipts) {
         if (receipts != null && receipts.size() > QueueWorker.LIMIT_MAX) {
             throw new IllegalArgumentException(
                     "\"%s\" has %d receipts, but the limit is %d: split the request"

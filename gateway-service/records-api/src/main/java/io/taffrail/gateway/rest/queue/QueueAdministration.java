@@ -6,8 +6,6 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
-import io.taffrail.gateway.json.JsonFields;
-import io.taffrail.gateway.json.JsonObject;
 import io.taffrail.gateway.link.ClusterAdmin;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.link.WorkQueue;
@@ -37,11 +35,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Lists, describes, configures and deletes queues. */
@@ -76,24 +74,25 @@ public final class QueueAdministration {
     }
 
     /** The changes in the body of a PUT request. A null value restores the default. */
-    public static List<ConfigChange> changes(JsonFields body) {
-        JsonObject configs = body.only("a queue", Set.of("configs")).get("configs");
+    public static List<ConfigChange> changes(@Nullable JsonNode configs) {
         List<ConfigChange> changes = new ArrayList<>();
-        if (configs == null) {
+        if (configs == null || configs.isNull()) {
             return changes;
         }
         if (!configs.isObject()) {
-            throw JsonFields.wrong(configs, "an object such as {\"share.paused\":true}");
+            throw new IllegalArgumentException(
+                    "\"configs\" is "
+                            + configs
+                            + ": use an object such as {\"share.paused\":true}");
         }
-        for (JsonObject each = configs.object(); each.next(); ) {
-            if (!SETTINGS.contains(each.name())) {
+        configs.forEachEntry((name, value) -> {
+            if (!SETTINGS.contains(name)) {
                 throw new IllegalArgumentException(
-                        each.name()
-                                + " is not a queue setting: use "
-                                + String.join(", ", SETTINGS));
+                        name + " is not a queue setting: use " + String.join(", ", SETTINGS));
             }
-            changes.add(new ConfigChange(each.name(), each.isNull() ? null : each.text()));
-        }
+            String text = value.isString() ? value.asString() : value.toString();
+            changes.add(new ConfigChange(name, value.isNull() ? null : text));
+        });
         return changes;
     }
 
@@ -260,8 +259,11 @@ public final class QueueAdministration {
                                 new Plan("delete_queue", List.of(target(found, group)))
                                         .withEffects(() ->
                                                 List.of(
-                                                        Effect.ofProgressDeletion(
-                                                                "queue " + group, topic))),
+                                                        deletion(
+                                                                call,
+                                                                "queue " + group,
+                                                                topic,
+                                                                group))),
                         () -> {
                             if (all(call).contains(new WorkQueue.Listed(topic, group, true))) {
                                 orProblem(
@@ -274,6 +276,18 @@ public final class QueueAdministration {
                         });
         orProblem(queue(call, topic, group).delete().join());
         call.empty(204);
+    }
+
+    /** The effect of deleting the group's progress, with its unfinished records. */
+    public Effect deletion(HttpCall call, String reader, String topic, String group) {
+        List<@Nullable Long> unfinished = new ArrayList<>();
+        for (QueueResult each : orProblem(queue(call, topic, group).counts().join())) {
+            QueueCounts counts = each.counts();
+            if (!each.hasFailedWith(Rejection.GROUP_ID_NOT_FOUND)) {
+                unfinished.add(counts == null ? null : Long.valueOf(counts.lag()));
+            }
+        }
+        return Effect.ofProgressDeletion(reader, topic, unfinished);
     }
 
     /** The route table has only the permission on the group. */

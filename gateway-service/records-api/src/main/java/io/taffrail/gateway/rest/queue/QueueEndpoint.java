@@ -2,8 +2,10 @@ package io.taffrail.gateway.rest.queue;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.taffrail.gateway.body.Body;
 import io.taffrail.gateway.body.BodyReader;
+import io.taffrail.gateway.body.JsonBody;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
@@ -13,7 +15,6 @@ import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.gateway.json.JsonFault;
 import io.taffrail.gateway.json.JsonFields;
 import io.taffrail.gateway.json.JsonObject;
-import io.taffrail.gateway.json.JsonScanner;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.gateway.memory.HeldBytes;
@@ -37,11 +38,12 @@ import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -50,7 +52,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class QueueEndpoint {
 
     private static final int BODY_BYTES_MAX = 256 * 1024;
-    private static final int REDRIVE_DEFAULT = 100;
+    private static final long REDRIVE_DEFAULT = 100;
 
     /** Even without {@code wait}, an election or a queue that is loading is waited out. */
     private static final long RETRY_FOR_MS = 4_000;
@@ -92,7 +94,12 @@ public final class QueueEndpoint {
                                 call,
                                 path.topic(),
                                 path.group(),
-                                body(call, QueueAdministration::changes)));
+                                body(
+                                        bodies,
+                                        call,
+                                        PutRequest.class,
+                                        request ->
+                                                QueueAdministration.changes(request.configs()))));
         servlet.on(
                 "queues.delete",
                 (call, path) -> administration.delete(call, path.topic(), path.group()));
@@ -141,9 +148,10 @@ public final class QueueEndpoint {
         int waitMs = ReadEndpoint.waitMs(call);
         List<String> finished =
                 body(
+                        bodies,
                         call,
-                        fields ->
-                                Settlement.receipts(fields.only("receive", Set.of("ack")), "ack"));
+                        ReceiveRequest.class,
+                        request -> Settlement.receipts("ack", request.ack()));
         var head = new JsonBytes(64).ascii("{");
         if (!finished.isEmpty()) {
             var ack = new Settlement(Settlement.Kind.ACK, finished, QueueCommand.BY_SETTING, null);
@@ -231,7 +239,8 @@ public final class QueueEndpoint {
         QueueWorker worker = worker(call, path);
         Settlement.Kind kind =
                 Objects.requireNonNull(Settlement.Kind.of(path.segments().getLast()));
-        Settlement asked = body(call, fields -> Settlement.parse(kind, fields, Set.of()));
+        Settlement asked =
+                parse(bodies, call, text -> Settlement.parse(kind, fields(text), Set.of()));
         List<QueueResult> results = orProblem(worker.settle(asked).join());
         orProblem(asked.commonError(results));
         JsonBytes out = asked.appendResults(new JsonBytes(256).ascii("{"), results).ascii("}\n");
@@ -243,22 +252,16 @@ public final class QueueEndpoint {
      * @param listsDeleted optional, because earlier command lines expect only numbers in the
      *     response
      */
-    private record RedriveRequest(long limit, boolean listsDeleted) {
-        static RedriveRequest of(JsonFields fields) {
-            fields.only("redrive", Set.of("limit", "list_deleted"));
-            return new RedriveRequest(
-                    fields.number("limit", REDRIVE_DEFAULT),
-                    fields.option(
-                            "list_deleted",
-                            false,
-                            Map.of("true", true, "false", false)::get,
-                            "true or false"));
-        }
-    }
+    private record RedriveRequest(
+            @Nullable Long limit, @JsonProperty("list_deleted") @Nullable Boolean listsDeleted) {}
+
+    private record PutRequest(@Nullable JsonNode configs) {}
+
+    private record ReceiveRequest(@Nullable List<String> ack) {}
 
     private void redrive(HttpCall call, WorkQueue queue) throws IOException, InterruptedException {
-        RedriveRequest request = body(call, RedriveRequest::of);
-        long limit = request.limit();
+        RedriveRequest request = body(bodies, call, RedriveRequest.class, Function.identity());
+        long limit = Objects.requireNonNullElse(request.limit(), REDRIVE_DEFAULT);
         if (limit < 1 || limit > QueueWorker.LIMIT_MAX) {
             throw new ProblemException(
                     Problem.badRequest(
@@ -278,7 +281,7 @@ public final class QueueEndpoint {
                         .put("deleted", redriven.deleted().size())
                         .put("postponed", redriven.postponed())
                         .put("remaining", redriven.remaining());
-        if (request.listsDeleted()) {
+        if (Boolean.TRUE.equals(request.listsDeleted())) {
             ArrayNode records = json.putArray("deleted_records");
             for (WorkQueue.Deleted each : redriven.deleted()) {
                 records.addObject()
@@ -291,15 +294,33 @@ public final class QueueEndpoint {
         call.json(200, JsonMapper.shared().writeValueAsBytes(json));
     }
 
-    private <T> T body(HttpCall call, Function<JsonFields, T> read)
-            throws IOException, InterruptedException {
-        return body(bodies, call, read);
+    /** A settlement is also a WebSocket frame, so both use one parser. */
+    private static JsonFields fields(byte[] body) {
+        byte[] text = JsonBody.orEmptyObject(body);
+        if (!JsonObject.isObject(text, 0, text.length)) {
+            JsonFault fault = JsonFault.of(text, 0, text.length);
+            throw new IllegalArgumentException(
+                    fault == null
+                            ? "the body is not a JSON object"
+                            : "the body is not valid JSON at " + fault);
+        }
+        return JsonFields.of(new JsonObject(text, 0, text.length));
     }
 
-    /** Reads a JSON object of any media type. An empty body has no fields. */
-    public static <T> T body(BodyReader bodies, HttpCall call, Function<JsonFields, T> read)
+    /**
+     * Reads a JSON object of any media type. An empty body has no fields.
+     *
+     * @param validation rejects the request with an {@link IllegalArgumentException}
+     */
+    public static <R, T> T body(
+            BodyReader bodies, HttpCall call, Class<R> type, Function<R, T> validation)
             throws IOException, InterruptedException {
-        try (Body body = bodies.readText(call.request())) {
+        return parse(bodies, call, text -> validation.apply(JsonBody.readOptional(text, type)));
+    }
+
+    private static <T> T parse(BodyReader bodies, HttpCall call, Function<byte[], T> parser)
+            throws IOException, InterruptedException {
+        try (Body body = bodies.readControl(call.request())) {
             byte[] text = body.bytes();
             if (text.length > BODY_BYTES_MAX) {
                 throw new ProblemException(
@@ -307,17 +328,7 @@ public final class QueueEndpoint {
                                 "the body has %d bytes, but the limit is %d: split the request"
                                         .formatted(text.length, BODY_BYTES_MAX)));
             }
-            if (JsonScanner.skipSpace(text, 0, text.length) == text.length) {
-                return read.apply(new JsonFields(Map.of()));
-            }
-            if (!JsonObject.isObject(text, 0, text.length)) {
-                JsonFault fault = JsonFault.of(text, 0, text.length);
-                throw new IllegalArgumentException(
-                        fault == null
-                                ? "the body is not a JSON object"
-                                : "the body is not valid JSON at " + fault);
-            }
-            return read.apply(JsonFields.of(new JsonObject(text, 0, text.length)));
+            return parser.apply(text);
         } catch (IllegalArgumentException e) {
             throw new ProblemException(Problem.badRequest(String.valueOf(e.getMessage())));
         }

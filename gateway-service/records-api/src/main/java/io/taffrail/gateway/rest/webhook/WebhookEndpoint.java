@@ -2,6 +2,7 @@ package io.taffrail.gateway.rest.webhook;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.http.PlanRequest;
@@ -9,8 +10,6 @@ import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.http.route.RouteMatch;
 import io.taffrail.gateway.http.route.RouteServlet;
-import io.taffrail.gateway.json.JsonFields;
-import io.taffrail.gateway.json.JsonObject;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
 import io.taffrail.gateway.queue.DeadLetterCopies;
 import io.taffrail.gateway.queue.QueueServices;
@@ -32,7 +31,6 @@ import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
-import io.taffrail.plan.Effect;
 import io.taffrail.plan.Plan;
 import java.io.IOException;
 import java.net.URI;
@@ -40,10 +38,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Validates, authorizes and handles the requests under {@code /topics/{t}/webhooks}. */
@@ -56,6 +55,17 @@ public final class WebhookEndpoint {
     private static final long OVERLAP_MS_MAX = 30 * OVERLAP_MS_DEFAULT;
 
     /** The body of a PUT request. */
+    private record TestRequest() {}
+
+    private record RotateRequest(
+            @Nullable String secret, @JsonProperty("overlap_ms") @Nullable Long overlapMs) {}
+
+    private record PutRequest(
+            @Nullable String url,
+            @Nullable String secret,
+            @Nullable Long concurrency,
+            @Nullable JsonNode configs) {}
+
     private record Put(
             URI url, @Nullable Secret secret, int concurrency, List<ConfigChange> configs) {}
 
@@ -103,7 +113,7 @@ public final class WebhookEndpoint {
 
     private void test(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
         authorize(call, id, Operation.READ);
-        var _ = QueueEndpoint.body(bodies, call, WebhookEndpoint::noFields);
+        var _ = QueueEndpoint.body(bodies, call, TestRequest.class, Function.identity());
         Webhook webhook = existing(id);
         if (!owners.forward(call, id)) {
             send(call, 200, WebhookViews.attempt(orProblem(workers.test(webhook))));
@@ -117,13 +127,6 @@ public final class WebhookEndpoint {
             var attempts = orProblem(workers.attempts(id)).stream().map(WebhookViews::attempt);
             send(call, 200, Map.of("attempts", attempts.toList()));
         }
-    }
-
-    private static JsonFields noFields(JsonFields fields) {
-        if (!fields.byName().isEmpty()) {
-            throw new IllegalArgumentException("a test request has no fields: omit the body");
-        }
-        return fields;
     }
 
     private void list(HttpCall call, String topic) throws IOException, InterruptedException {
@@ -144,7 +147,9 @@ public final class WebhookEndpoint {
         var _ = orProblem(services.metadata().topic(id.topic()));
         orProblem(QueueStateTopic.unsupported(services.metadata().image()));
         Webhook before = find(id);
-        Put asked = QueueEndpoint.body(bodies, call, fields -> parse(fields, id, before));
+        Put asked =
+                QueueEndpoint.body(
+                        bodies, call, PutRequest.class, request -> validate(request, id, before));
         if (!asked.configs.isEmpty()) {
             call.require(Operation.ALTER_CONFIGS, ResourceKind.GROUP, id.group());
         }
@@ -196,7 +201,7 @@ public final class WebhookEndpoint {
         send(call, before == null ? 201 : 200, json);
     }
 
-    private static Put parse(JsonFields fields, Webhook.Id id, @Nullable Webhook before) {
+    private static Put validate(PutRequest request, Webhook.Id id, @Nullable Webhook before) {
         if (!NAME.matcher(id.name()).matches()) {
             throw new IllegalArgumentException(
                     "'%s' is not a valid webhook name: use 1 to 64 letters, digits, '.', '_' and '-', starting with a letter or digit"
@@ -207,31 +212,28 @@ public final class WebhookEndpoint {
                     "topic %s cannot have a webhook, because each delivery writes a record to it: use another topic"
                             .formatted(id.topic()));
         }
-        fields.only("a webhook", Set.of("url", "secret", "concurrency", "configs"));
-        if (!fields.has("url")) {
+        if (request.url() == null) {
             throw new IllegalArgumentException(
                     "\"url\" is missing: send a body such as {\"url\":\"https://example.com/orders\"}");
         }
         long concurrency =
-                fields.number(
-                        "concurrency", before == null ? CONCURRENCY_DEFAULT : before.concurrency());
+                request.concurrency() != null
+                        ? request.concurrency()
+                        : before == null ? CONCURRENCY_DEFAULT : before.concurrency();
         if (concurrency < 1 || concurrency > CONCURRENCY_MAX) {
             throw new IllegalArgumentException(
                     "\"concurrency\" is %d: use 1 to %d".formatted(concurrency, CONCURRENCY_MAX));
         }
-        Secret secret = fields.has("secret") ? Secrets.parse(fields.text("secret", "")) : null;
+        Secret secret = request.secret() == null ? null : Secrets.parse(request.secret());
         if (secret != null && before != null && !before.secrets().getFirst().equals(secret)) {
             throw new IllegalArgumentException(
                     id + " has another secret: omit \"secret\", or rotate it");
         }
-        JsonObject configs = fields.get("configs");
         return new Put(
-                AllowList.parse(fields.text("url", "")),
+                AllowList.parse(request.url()),
                 secret,
                 (int) concurrency,
-                configs == null
-                        ? List.of()
-                        : QueueAdministration.changes(new JsonFields(Map.of("configs", configs))));
+                QueueAdministration.changes(request.configs()));
     }
 
     private Plan plan(
@@ -273,7 +275,9 @@ public final class WebhookEndpoint {
     private void rotate(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
         authorize(call, id, Operation.READ);
         Webhook before = existing(id);
-        List<Secret> secrets = QueueEndpoint.body(bodies, call, fields -> rotated(before, fields));
+        List<Secret> secrets =
+                QueueEndpoint.body(
+                        bodies, call, RotateRequest.class, request -> rotated(before, request));
         PlanRequest.of(call.request())
                 .confirm(() ->
                         new Plan(
@@ -292,18 +296,14 @@ public final class WebhookEndpoint {
         send(call, 200, Map.of("secret", secrets.getFirst().text()));
     }
 
-    private List<Secret> rotated(Webhook webhook, JsonFields fields) {
-        long overlapMs =
-                fields.only("a rotation", Set.of("secret", "overlap_ms"))
-                        .number("overlap_ms", OVERLAP_MS_DEFAULT);
-        if (overlapMs > OVERLAP_MS_MAX) {
+    private List<Secret> rotated(Webhook webhook, RotateRequest request) {
+        long overlapMs = Objects.requireNonNullElse(request.overlapMs(), OVERLAP_MS_DEFAULT);
+        if (overlapMs < 0 || overlapMs > OVERLAP_MS_MAX) {
             throw new IllegalArgumentException(
                     "\"overlap_ms\" is %d: use 0 to %d".formatted(overlapMs, OVERLAP_MS_MAX));
         }
         Secret next =
-                fields.has("secret")
-                        ? Secrets.parse(fields.text("secret", ""))
-                        : Secrets.generate();
+                request.secret() == null ? Secrets.generate() : Secrets.parse(request.secret());
         return Secrets.rotate(webhook.secrets(), next, overlapMs, services.clock().nowMs());
     }
 
@@ -321,8 +321,12 @@ public final class WebhookEndpoint {
                 new Plan("delete_webhook", List.of(target(id, webhook)))
                         .withEffects(() ->
                                 List.of(
-                                        Effect.ofProgressDeletion(
-                                                "webhook " + id.name(), id.topic()))));
+                                        new QueueAdministration(services)
+                                                .deletion(
+                                                        call,
+                                                        "webhook " + id.name(),
+                                                        id.topic(),
+                                                        id.group()))));
         var _ = orProblem(definitions.delete(webhook, call.caller().caller()));
         call.empty(204);
     }
