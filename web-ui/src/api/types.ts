@@ -179,6 +179,8 @@ export interface Partition {
   replicas: number[];
   isr: number[];
   elr: number[];
+  /** Replicas that a reassignment is adding do not count. */
+  underReplicated?: boolean;
   startOffset: Maybe<string>;
   endOffset: Maybe<string>;
   sizeBytes: Maybe<number>;

@@ -53,7 +53,7 @@ const HEAT_SECONDS = [1, 5] as const;
 /** 0 to 2 for the lag of the followers, 3 with a replica out of sync, 4 without a leader, 5 where nobody knows. */
 export function heat(partition: Partition): Heat {
   if (partition.leader === null || partition.leader === undefined) return 4;
-  if (partition.isr.length < partition.replicas.length) return 3;
+  if (partition.underReplicated ?? partition.isr.length < partition.replicas.length) return 3;
   const seconds = worstLagSeconds(partition);
   if (seconds === null) return partition.replicas.length > 1 ? 5 : 0;
   return seconds >= HEAT_SECONDS[1] ? 2 : seconds >= HEAT_SECONDS[0] ? 1 : 0;

@@ -5,6 +5,7 @@ import io.taffrail.plan.Effect;
 import io.taffrail.plan.Partition;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -93,11 +96,7 @@ record TopicEffects(Admin admin, TopicDescription topic) {
                             .values()
                             .values()) {
                 try {
-                    ConfigEntry entry = Futures.get(response).get("log." + setting.name());
-                    values.add(
-                            entry == null || entry.value() == null
-                                    ? inherited(setting)
-                                    : entry.value());
+                    values.add(brokerValue(Futures.get(response), setting));
                 } catch (KafkaException _) {
                     values.add(inherited(setting));
                 }
@@ -128,20 +127,27 @@ record TopicEffects(Admin admin, TopicDescription topic) {
                         each.source() != ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG
                                 && each.value() != null)
                 .findFirst()
-                .map(TopicEffects::inTopicUnit)
+                .map(each -> inTopicUnit(each.name(), each.value()))
                 .orElse(isOverride(setting) ? "" : Objects.requireNonNullElse(setting.value(), ""))
                 .strip();
     }
 
-    /** Kafka reports each synonym in its own unit. */
-    private static String inTopicUnit(ConfigEntry.ConfigSynonym synonym) {
-        String name = synonym.name();
+    /** A broker reports each synonym separately; the one with the strongest source applies. */
+    private static String brokerValue(Config broker, ConfigEntry setting) {
+        String name = "log." + setting.name();
+        return Stream.of(".ms", ".minutes", ".hours")
+                .map(unit -> broker.get(name.replace(".ms", unit)))
+                .filter(entry -> entry != null && entry.value() != null)
+                .min(Comparator.comparing(ConfigEntry::source))
+                .map(entry -> inTopicUnit(entry.name(), entry.value()))
+                .orElseGet(() -> inherited(setting));
+    }
+
+    private static String inTopicUnit(String name, String value) {
         long factor = name.endsWith(".hours") ? 3_600_000 : name.endsWith(".minutes") ? 60_000 : 1;
-        return factor == 1 || synonym.value().startsWith("-")
-                ? synonym.value()
-                : new BigInteger(synonym.value().strip())
-                        .multiply(BigInteger.valueOf(factor))
-                        .toString();
+        return factor == 1 || value.startsWith("-")
+                ? value
+                : new BigInteger(value.strip()).multiply(BigInteger.valueOf(factor)).toString();
     }
 
     /**

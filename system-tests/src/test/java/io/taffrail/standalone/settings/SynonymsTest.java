@@ -41,11 +41,15 @@ class SynonymsTest {
                 var admin = services.admin()) {
             gateway = services.httpAddresses().getLast();
             ConfigEntry ms = describe(admin, "log.retention.ms");
-            assertThat(ms.value()).isEqualTo("7776000000");
-            assertThat(ms.source()).isEqualTo(ConfigSource.STATIC_BROKER_CONFIG);
-            assertThat(ms.synonyms())
-                    .extracting(ConfigSynonym::name, ConfigSynonym::value)
-                    .startsWith(tuple("log.retention.hours", "2160"));
+            assertThat(ms.value()).isNull();
+            assertThat(ms.source()).isEqualTo(ConfigSource.DEFAULT_CONFIG);
+            assertThat(describe(admin, "log.retention.hours").synonyms())
+                    .extracting(ConfigSynonym::value, ConfigSynonym::source)
+                    .containsExactly(
+                            tuple("2160", ConfigSource.STATIC_BROKER_CONFIG),
+                            tuple("168", ConfigSource.DEFAULT_CONFIG));
+            assertThat(call("GET", "/v3/clusters/local/brokers/1/configs/log.retention.ms", ""))
+                    .contains("\"value\":\"7776000000\"");
 
             long old = System.currentTimeMillis() - 60 * 86_400_000L;
             call("POST", "/topics/old/records?timestamp=" + old, "1");
@@ -58,7 +62,11 @@ class SynonymsTest {
                             "can delete",
                             "up to 1 record");
             assertThat(call("PUT", DEFAULTS + "/log.retention.ms?dry_run=true", THIRTY_DAYS))
-                    .contains("from 7776000000 (90 d)", "can delete", "1 topic: old");
+                    .contains(
+                            "from 7776000000 (90 d)",
+                            "can delete",
+                            "1 topic: old",
+                            "up to 1 record");
 
             assertThat(
                             call(
@@ -90,6 +98,10 @@ class SynonymsTest {
                             "log.retention.ms (DYNAMIC_DEFAULT_BROKER_CONFIG) takes precedence");
             assertThat(call("GET", "/v3/clusters/local/brokers/1/configs/log.retention.hours", ""))
                     .contains("\"value\":\"2400\"");
+            assertThat(describe(admin, "log.retention.hours").value()).isEqualTo("2160");
+            assertThat(describe(admin, "log.retention.ms").synonyms())
+                    .extracting(ConfigSynonym::value)
+                    .containsExactly("8640000000", "2160", "168");
         }
     }
 

@@ -168,14 +168,16 @@ public final class EffectiveConfigs {
         return new ConfigValue(key, candidates(key, synonyms));
     }
 
-    /** As {@link #combinedValue}, but each candidate is in the unit of its own name. */
-    public ConfigValue describedValue(String name) {
-        ConfigKey key = BrokerConfigs.key(name);
+    /**
+     * As {@link #combinedValue}, but each value is in the unit of its own name, and the default is
+     * that of the weakest synonym.
+     */
+    public List<Candidate> describedCandidates(String name) {
         List<Synonym> unconverted =
                 BrokerConfigs.synonymsOf(name).stream()
                         .map(each -> new Synonym(each.name(), 1))
                         .toList();
-        return new ConfigValue(key, candidates(key, unconverted));
+        return candidates(BrokerConfigs.key(unconverted.getLast().name()), unconverted);
     }
 
     private List<Candidate> candidates(ConfigKey key, List<Synonym> synonyms) {

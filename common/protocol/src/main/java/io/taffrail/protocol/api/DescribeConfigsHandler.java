@@ -144,19 +144,32 @@ public final class DescribeConfigsHandler implements ApiHandler {
         EffectiveConfigs effective = configs.apply(image);
         for (ConfigKey key : BrokerConfigs.all().keys()) {
             boolean isClusterWide =
-                    effective.brokerValue(key.name()).source() == ConfigSource.DYNAMIC_ALL_BROKERS;
+                    effective.brokerValue(key.name()).candidates().stream()
+                            .anyMatch(each -> each.source() == ConfigSource.DYNAMIC_ALL_BROKERS);
             if (isAsked(resource, key) && (isThisNode || isClusterWide)) {
-                // The list of the cluster's settings shows each as it was given.
-                ConfigValue value =
-                        isThisNode
-                                ? effective.describedValue(key.name())
-                                : effective.brokerValue(key.name());
-                ConfigValue.Candidate first = value.candidates().getFirst();
-                String text = BrokerConfigs.convert(first.value(), first.name(), key.name());
-                result.configs().add(entry(request, value, text, ConfigValue.Candidate::value));
+
+                result.configs().add(brokerEntry(request, effective, key, isThisNode));
             }
         }
         return result;
+    }
+
+    /**
+     * As in Kafka, a name has only the value that was set under it, and of several synonyms only
+     * the weakest has a default. The synonyms of an entry start with its own value.
+     */
+    private static DescribeConfigsResourceResult brokerEntry(
+            DescribeConfigsRequestData request,
+            EffectiveConfigs effective,
+            ConfigKey key,
+            boolean isOfBroker) {
+        List<ConfigValue.Candidate> candidates =
+                effective.describedCandidates(key.name()).stream()
+                        .filter(each ->
+                                isOfBroker || each.source() == ConfigSource.DYNAMIC_ALL_BROKERS)
+                        .dropWhile(each -> !each.name().equals(key.name()))
+                        .toList();
+        return entry(request, key, candidates, ConfigValue.Candidate::value);
     }
 
     private static boolean isAsked(DescribeConfigsResource resource, ConfigKey key) {
@@ -171,7 +184,7 @@ public final class DescribeConfigsHandler implements ApiHandler {
 
     private static DescribeConfigsResourceResult entry(
             DescribeConfigsRequestData request, ConfigValue value) {
-        return entry(request, value, value.value(), BrokerConfigs::inOwnUnit);
+        return entry(request, value.key(), value.candidates(), BrokerConfigs::inOwnUnit);
     }
 
     /**
@@ -179,36 +192,32 @@ public final class DescribeConfigsHandler implements ApiHandler {
      */
     private static DescribeConfigsResourceResult entry(
             DescribeConfigsRequestData request,
-            ConfigValue value,
-            @Nullable String text,
+            ConfigKey key,
+            List<ConfigValue.Candidate> candidates,
             Function<ConfigValue.Candidate, String> ofSynonym) {
+        ConfigValue.Candidate first = candidates.isEmpty() ? null : candidates.getFirst();
         var entry =
                 new DescribeConfigsResourceResult()
-                        .setName(value.key().name())
-                        .setValue(value.key().isSecret() ? null : text)
-                        .setIsSensitive(value.key().isSecret())
-                        .setReadOnly(!value.key().use().isChangeable())
-                        .setConfigSource(wireSource(value.source()))
-                        .setConfigType(wireType(value.key().type()))
+                        .setName(key.name())
+                        .setValue(first == null || key.isSecret() ? null : first.value())
+                        .setIsSensitive(key.isSecret())
+                        .setReadOnly(!key.use().isChangeable())
+                        .setConfigSource(
+                                wireSource(first == null ? ConfigSource.DEFAULT : first.source()))
+                        .setConfigType(wireType(key.type()))
                         .setDocumentation(
-                                request.includeDocumentation()
-                                        ? value.key().documentation()
-                                        : null);
-        if (request.includeSynonyms() && !value.key().isSecret()) {
-            entry.setSynonyms(synonyms(value, ofSynonym));
+                                request.includeDocumentation() ? key.documentation() : null);
+        if (request.includeSynonyms() && !key.isSecret()) {
+            for (ConfigValue.Candidate each : candidates) {
+                entry.synonyms()
+                        .add(
+                                new DescribeConfigsSynonym()
+                                        .setName(each.name())
+                                        .setValue(ofSynonym.apply(each))
+                                        .setSource(wireSource(each.source())));
+            }
         }
         return entry;
-    }
-
-    private static List<DescribeConfigsSynonym> synonyms(
-            ConfigValue value, Function<ConfigValue.Candidate, String> text) {
-        return value.candidates().stream()
-                .map(candidate ->
-                        new DescribeConfigsSynonym()
-                                .setName(candidate.name())
-                                .setValue(text.apply(candidate))
-                                .setSource(wireSource(candidate.source())))
-                .toList();
     }
 
     /** The numbers of KIP-226. */

@@ -15,6 +15,9 @@ public record LagThresholds(Map<String, Long> msByGroup) {
 
     private static final String OTHER_GROUPS = "*";
 
+    /** A failing webhook has no consumer whose owner would notice, so it always has a threshold. */
+    private static final long WEBHOOK_MS = 60_000;
+
     /**
      * @param entries such as {@code billing=5m}
      * @throws IllegalArgumentException for an invalid or repeated entry
@@ -44,6 +47,12 @@ public record LagThresholds(Map<String, Long> msByGroup) {
     public LagThresholds in(MetadataImage image) {
         Map<String, Long> all = new HashMap<>(msByGroup);
         all.putAll(AlertConfigs.lagMs(EffectiveConfigs.ofCluster(image)));
+        if (!all.containsKey(OTHER_GROUPS)) {
+            image.access()
+                    .webhooks()
+                    .keySet()
+                    .forEach(id -> all.putIfAbsent(id.group(), WEBHOOK_MS));
+        }
         return new LagThresholds(all);
     }
 

@@ -128,7 +128,9 @@ public final class QueueAlerts {
                             "Its oldest unfinished record is "
                                     + Durations.ofSeconds(ageMs / 1_000)
                                     + " old.",
-                            "Start or add workers, or resume the queue if it is paused."));
+                            queue.group().startsWith("webhook:")
+                                    ? "Check the webhook's endpoint and its recent attempts, or resume it if it is paused."
+                                    : "Start or add workers, or resume the queue if it is paused."));
         }
         return isComplete;
     }

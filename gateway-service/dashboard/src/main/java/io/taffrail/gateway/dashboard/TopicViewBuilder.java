@@ -138,6 +138,7 @@ record TopicViewBuilder(
                             image.replicas(),
                             image.isr(),
                             image.elr(),
+                            image.isr().size() < image.replicationFactor(),
                             start == null && leader != null
                                     ? Long.toString(leader.startOffset())
                                     : text(start),

@@ -114,6 +114,7 @@ public final class TopicViews {
             List<Integer> replicas,
             List<Integer> isr,
             List<Integer> elr,
+            boolean underReplicated,
             @Nullable String startOffset,
             @Nullable String endOffset,
             @Nullable Long sizeBytes,

@@ -200,8 +200,20 @@ final class ConfigPlans {
             for (Map<Transition, List<Integer>> transitions : settings) {
                 transitions.forEach((each, brokers) -> {
                     String where = transitions.size() == 1 ? owner : owner + on(brokers);
-                    effects.addAll(
-                            Effect.ofSetting(each.name(), where, each.before(), each.after()));
+                    List<Effect> ofSetting =
+                            Effect.ofSetting(each.name(), where, each.before(), each.after());
+                    // With other changes, the policy may be among them.
+                    if (topic != null
+                            && settings.size() == 1
+                            && each.name().startsWith("retention.")
+                            && !isDeleting(topic, brokers.getFirst())) {
+                        effects.add(ofSetting.getFirst());
+                        effects.add(
+                                Effect.note(
+                                        "It has no effect while cleanup.policy does not include delete."));
+                        return;
+                    }
+                    effects.addAll(ofSetting);
                     if (each.precedence() != null) {
                         effects.add(
                                 Effect.note(each.precedence() + " takes precedence" + where + "."));
@@ -248,7 +260,8 @@ final class ConfigPlans {
             if (retentionMs >= 0) {
                 effects.add(
                         Effect.ofExpiry(
-                                topic.name(), cluster.use().recordsOlderThan(topic, retentionMs)));
+                                topic.name(),
+                                cluster.use().recordsOlderThan(List.of(topic), retentionMs)));
             }
         }
         effects.addAll(cluster.use().readers(cluster, topic.name()).effects());
@@ -269,15 +282,31 @@ final class ConfigPlans {
     }
 
     private List<Effect> inheritors(Transition change, List<Integer> brokers) {
-        List<String> names =
-                inheritors(cluster.topics(image.clusterId()).stream(), change, brokers)
-                        .map(TopicImage::name)
-                        .toList();
+        List<TopicImage> topics =
+                inheritors(cluster.topics(image.clusterId()).stream(), change, brokers).toList();
+        List<String> names = topics.stream().map(TopicImage::name).toList();
         List<Effect> effects = new ArrayList<>(Effect.ofReaders("topic", names));
+        if (!topics.isEmpty() && change.name().endsWith(TopicConfigs.RETENTION_MS)) {
+            List<TopicImage> expiring =
+                    topics.stream().filter(topic -> isDeleting(topic, brokers.getFirst())).toList();
+            long retentionMs = Long.parseLong(change.after().strip());
+            effects.add(
+                    Effect.ofExpiry(
+                            names.size() == 1 ? names.getFirst() : "these topics",
+                            cluster.use().recordsOlderThan(expiring, retentionMs)));
+        }
         if (!cluster.caller().now().isUnlimited()) {
             effects.add(Effect.note("Topics that you may not describe are not listed."));
         }
         return effects;
+    }
+
+    /** Retention does not apply to a topic that is only compacted. */
+    private boolean isDeleting(TopicImage topic, int broker) {
+        return cluster.configs()
+                .onBroker(broker)
+                .topicList(topic.name(), TopicConfigs.CLEANUP_POLICY)
+                .contains("delete");
     }
 
     private static @Nullable String shown(String name, @Nullable String value) {

@@ -117,28 +117,32 @@ public record TopicUse(PartitionReader reader, Answer<WorkQueue.Directory> queue
 
     /** The number of offsets in each partition; null where it is unknown. */
     List<@Nullable Long> records(TopicImage topic) {
-        return recordsBefore(topic, PartitionReader.LATEST);
+        return recordsBefore(List.of(topic), PartitionReader.LATEST);
     }
 
     /** The same for the records that are older than that. */
-    List<@Nullable Long> recordsOlderThan(TopicImage topic, long ageMs) {
-        return recordsBefore(topic, Math.max(0, clock.nowMs() - ageMs));
+    List<@Nullable Long> recordsOlderThan(List<TopicImage> topics, long ageMs) {
+        return recordsBefore(topics, Math.max(0, clock.nowMs() - ageMs));
     }
 
-    private List<@Nullable Long> recordsBefore(TopicImage topic, long timestampMs) {
+    private List<@Nullable Long> recordsBefore(List<TopicImage> topics, long timestampMs) {
         // A request for an offline partition would wait for its timeout.
-        List<TopicPartition> online =
-                topic.partitions().stream()
-                        .filter(PartitionImage::hasLeader)
-                        .map(each -> new TopicPartition(topic.name(), each.partition()))
-                        .toList();
+        List<TopicPartition> online = new ArrayList<>();
+        List<@Nullable Long> counts = new ArrayList<>();
+        for (TopicImage topic : topics) {
+            for (PartitionImage each : topic.partitions()) {
+                if (each.hasLeader()) {
+                    online.add(new TopicPartition(topic.name(), each.partition()));
+                } else {
+                    counts.add(null);
+                }
+            }
+        }
         PartitionReader all = reader.of(Isolation.UNCOMMITTED);
         Map<TopicPartition, Answer<Long>> starts =
                 all.offsets(online, PartitionReader.EARLIEST).join();
         Map<TopicPartition, Answer<Long>> ends = all.offsets(online, timestampMs).join();
-        List<@Nullable Long> counts = new ArrayList<>();
-        for (PartitionImage each : topic.partitions()) {
-            var partition = new TopicPartition(topic.name(), each.partition());
+        for (TopicPartition partition : online) {
             counts.add(
                     starts.get(partition) instanceof Answer.Given<Long>(Long start)
                                     && ends.get(partition) instanceof Answer.Given<Long>(Long end)

@@ -2,9 +2,13 @@ package io.taffrail.gateway.link.api;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerSetting;
+import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.ConfigSource;
 import io.taffrail.kernel.config.ConfigValue.Candidate;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
@@ -32,18 +36,32 @@ final class DescribedConfigs {
         if (Refusals.isError(result.errorCode())) {
             return Refusals.of(result.errorCode(), result.errorMessage(), "broker " + brokerId);
         }
-        return Answer.of(result.configs().stream().map(DescribedConfigs::setting).toList());
+        Map<String, List<Candidate>> own = new HashMap<>();
+        result.configs().forEach(entry -> own.put(entry.name(), ownValues(entry)));
+        return Answer.of(
+                result.configs().stream()
+                        .map(entry ->
+                                new BrokerSetting(
+                                        entry.name(),
+                                        entry.readOnly(),
+                                        entry.isSensitive(),
+                                        combine(entry.name(), own)))
+                        .toList());
     }
 
-    private static BrokerSetting setting(DescribeConfigsResourceResult told) {
-        List<Candidate> candidates =
-                told.synonyms().stream()
-                        .filter(synonym -> synonym.value() != null)
-                        .map(synonym ->
-                                new Candidate(
-                                        synonym.name(), synonym.value(), source(synonym.source())))
-                        .toList();
-        return new BrokerSetting(told.name(), told.readOnly(), told.isSensitive(), candidates);
+    private static List<Candidate> ownValues(DescribeConfigsResourceResult entry) {
+        return entry.synonyms().stream()
+                .filter(each -> each.value() != null && each.name().equals(entry.name()))
+                .map(each -> new Candidate(each.name(), each.value(), source(each.source())))
+                .toList();
+    }
+
+    /** An entry omits the synonyms that override it, so they are taken from their own entries. */
+    private static List<Candidate> combine(String name, Map<String, List<Candidate>> own) {
+        return BrokerConfigs.synonymsOf(name).stream()
+                .flatMap(each -> own.getOrDefault(each.name(), List.of()).stream())
+                .sorted(Comparator.comparing(Candidate::source))
+                .toList();
     }
 
     /** The numbers of KIP-226; a source that we do not know yet is none of those that change. */
