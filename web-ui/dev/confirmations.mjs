@@ -210,7 +210,8 @@ export async function confirmations({ page, url, kafka, hanging, connectPort }) 
     },
     "Delete records": {
       ...ofTopic,
-      create: produce,
+      // Another check changes num.partitions, so the topic is not created by its first record.
+      create: (name) => createTopic(name).then(() => produce(name)),
       open: () => press("Delete records"),
       change: (name) => recreate(name).then(() => produce(name)),
       offline: asItIs,
