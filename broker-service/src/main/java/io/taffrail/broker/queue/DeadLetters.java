@@ -15,13 +15,12 @@ import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.DeadLetter;
+import io.taffrail.protocol.records.PackedHeaders;
 import io.taffrail.protocol.records.RecordHeader;
 import io.taffrail.protocol.wire.QueueKey;
 import io.taffrail.protocol.wire.QueueResult;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -170,11 +169,7 @@ final class DeadLetters {
 
     private void copy(BatchWriter batch, Archiving letter, BatchReader record, int bytesMax)
             throws CorruptBatchException {
-        List<RecordHeader> headers = new ArrayList<>();
-        record.forEachHeader((name, value) ->
-                headers.add(
-                        new RecordHeader(
-                                StandardCharsets.UTF_8.decode(name).toString(), bytes(value))));
+        List<RecordHeader> headers = PackedHeaders.of(record);
         headers.addAll(headers(letter, ""));
         byte[] key = bytes(record.key());
         byte[] value = bytes(record.value());

@@ -27,6 +27,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -55,6 +56,10 @@ class LargestResultsTest {
 
     private static final String JSON = "application/json";
     private static final String NDJSON = "application/x-ndjson";
+
+    /** The name of a request with an Idempotency-Key. */
+    private static final String KEYED = "keyed";
+
     private static final String CLUSTER = "/v3/clusters/local";
 
     /** Topics whose records are far larger as JSON. */
@@ -89,6 +94,7 @@ class LargestResultsTest {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<String> failures = new ArrayList<>();
+    private final AtomicLong keys = new AtomicLong();
     private NodeProcess node;
 
     private record Request(
@@ -162,6 +168,25 @@ class LargestResultsTest {
             requests.add(
                     Request.get("/topics/" + topic + "/records?from=earliest&limit=4", NDJSON));
         }
+        // Each line grows to 10 kB, or has an error of its own.
+        for (String name : List.of("", KEYED)) {
+            for (String query : List.of("", "?value_schema_id=2")) {
+                requests.add(
+                        new Request(
+                                "POST",
+                                "/topics/defaults/records" + query,
+                                NDJSON,
+                                name,
+                                () -> ("[" + "{},".repeat(9) + "{}]\n").repeat(2_000)));
+            }
+        }
+        requests.add(
+                new Request(
+                        "POST",
+                        "/topics/defaults/records",
+                        NDJSON,
+                        "errors",
+                        () -> LargestBodies.expand("«[{\"a\":§}]\n»", 200_000)));
         requests.add(
                 new Request(
                         "POST",
@@ -174,6 +199,12 @@ class LargestResultsTest {
 
     @Test
     @Tag("swarm")
+    void noFormatEndsTheNode() throws Exception {
+        sendAll(formats());
+    }
+
+    @Test
+    @Tag("swarm")
     void noRouteEndsTheNode() throws Exception {
         String topics =
                 LargestBodies.expand(
@@ -182,7 +213,7 @@ class LargestResultsTest {
         require("PUT", CLUSTER + "/topic-definitions", JSON, topics.getBytes(UTF_8));
         JsonNode api =
                 JsonMapper.shared().readTree(require("GET", "/openapi.json", JSON, new byte[0]));
-        List<Request> requests = new ArrayList<>(formats());
+        List<Request> requests = new ArrayList<>();
         for (Route route : RouteTable.all()) {
             JsonNode operation =
                     api.path("paths")
@@ -213,9 +244,9 @@ class LargestResultsTest {
                         "?mode=record " + JSON,
                         "{\"value\":1,\"header_list\":[«[\"\",\"\"]»]}",
                         "? " + NDJSON,
-                        "«[{}]\n»",
+                        "«[{\"a\":§}]\n»",
                         "?mode=csv text/csv",
-                        "a" + "b".repeat(5_000) + "\n«1\n»",
+                        "a" + "b".repeat(5_000) + "\n" + "1\n".repeat(20_000),
                         "?mode=csv&pad_rows=true text/csv",
                         "«c§»\n1\n",
                         "? application/cloudevents-batch+json",
@@ -355,11 +386,17 @@ class LargestResultsTest {
 
     private String status(Request request, byte[] body) throws InterruptedException {
         try {
+            HttpRequest.Builder builder =
+                    build(request.method(), request.path(), request.mediaType(), body);
+            if (request.name().equals(KEYED)) {
+                builder.header("Idempotency-Key", Long.toString(keys.incrementAndGet()));
+            }
             HttpResponse<InputStream> response =
-                    http.send(
-                            build(request.method(), request.path(), request.mediaType(), body),
-                            BodyHandlers.ofInputStream());
+                    http.send(builder.build(), BodyHandlers.ofInputStream());
             try (InputStream in = response.body()) {
+                if (response.statusCode() >= 500) {
+                    System.out.println(new String(in.readNBytes(400), UTF_8));
+                }
                 byte[] part = new byte[64 * 1024];
                 long left = READ_BYTES_MAX;
                 for (int length = 0; length >= 0 && left > 0; length = in.read(part)) {
@@ -372,7 +409,7 @@ class LargestResultsTest {
         }
     }
 
-    private HttpRequest build(String method, String path, String mediaType, byte[] body) {
+    private HttpRequest.Builder build(String method, String path, String mediaType, byte[] body) {
         return HttpRequest.newBuilder(URI.create(node.httpUrl() + path))
                 .timeout(Duration.ofMinutes(2))
                 .header(
@@ -382,14 +419,13 @@ class LargestResultsTest {
                         method,
                         body.length == 0
                                 ? BodyPublishers.noBody()
-                                : BodyPublishers.ofByteArray(body))
-                .build();
+                                : BodyPublishers.ofByteArray(body));
     }
 
     private String require(String method, String path, String mediaType, byte[] body)
             throws Exception {
         HttpResponse<String> response =
-                http.send(build(method, path, mediaType, body), BodyHandlers.ofString());
+                http.send(build(method, path, mediaType, body).build(), BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
         return response.body();
     }

@@ -92,9 +92,12 @@ public final class FieldReader {
     }
 
     public <T> List<T> list(Supplier<? extends T> element) {
-        // Each element takes a byte at least, so the count cannot ask for more than there is.
+        return addAll(new ArrayList<>(), element);
+    }
+
+    /** Reads a list into that one, and returns it. */
+    public <T> List<T> addAll(List<T> values, Supplier<? extends T> element) {
         int count = length();
-        var values = new ArrayList<T>(count);
         for (int i = 0; i < count; i++) {
             values.add(element.get());
         }

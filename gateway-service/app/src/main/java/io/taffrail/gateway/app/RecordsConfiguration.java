@@ -118,8 +118,8 @@ class RecordsConfiguration {
     }
 
     @Bean
-    BodyReader bodyReader(GatewayConfig config, RequestMemory memory) {
-        return new BodyReader(memory, config.bodyBytesMax());
+    BodyReader bodyReader(GatewayConfig config, RequestMemory memory, GatewayTime time) {
+        return new BodyReader(memory, config.bodyBytesMax(), time.clock());
     }
 
     @Bean

@@ -17,6 +17,8 @@ final class Attributes {
 
     static final String DATA_CONTENT_TYPE = "datacontenttype";
 
+    private static final int COUNT_MAX = 1_000;
+
     private static final String[] REQUIRED = {"specversion", "id", "source", "type"};
 
     /** A type and a subtype of RFC 2045's tokens, and whatever parameters. */
@@ -42,6 +44,11 @@ final class Attributes {
         }
         if (values.containsKey(name)) {
             throw new BadEvent(name + " is specified twice: remove the duplicate");
+        }
+        if (values.size() == COUNT_MAX) {
+            throw new BadEvent(
+                    "the event has more than %d attributes, which is the limit: move fields into data"
+                            .formatted(COUNT_MAX));
         }
         check(name, value);
         values.put(name, value);

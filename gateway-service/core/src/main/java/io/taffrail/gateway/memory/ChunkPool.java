@@ -11,7 +11,7 @@ import java.util.Deque;
  */
 final class ChunkPool {
 
-    static final int CHUNK_BYTES = 256 * 1024;
+    static final int CHUNK_BYTES = 64 * 1024;
 
     private final long keptMax;
     private final Deque<Chunk> free = new ArrayDeque<>();

@@ -46,6 +46,7 @@ public final class HeldBytes implements AutoCloseable {
     public @Nullable Rejected reserve(long bytes) throws InterruptedException {
         return switch (budget.take(CHUNK_BYTES * chunksBeyondFirst(bytes))) {
             case Answer.Given<ReservedMemory> given -> {
+                release();
                 taken = given.value();
                 yield null;
             }
@@ -56,6 +57,27 @@ public final class HeldBytes implements AutoCloseable {
     /** The same without a wait; tells whether there was room. */
     public boolean reserveAtOnce(long bytes) {
         taken = budget.takeAtOnce(CHUNK_BYTES * chunksBeyondFirst(bytes));
+        return taken != null;
+    }
+
+    /**
+     * Counts that many bytes in another budget, without waiting, until {@link #reserve} is called.
+     * Beyond its first two chunks, a body may use only half of that budget, so that new ones can
+     * always start.
+     *
+     * @return whether there was room
+     */
+    public boolean growIn(MemoryBudget other, long bytes) {
+        long needed = chunksBeyondFirst(bytes);
+        if (needed <= chunks.size()) {
+            return true;
+        }
+        if (needed > 2 && other.takenBytes() > other.bytesMax() / 2) {
+            return false;
+        }
+        if (taken == null) {
+            taken = other.takeAtOnce(CHUNK_BYTES * needed);
+        }
         return taken != null;
     }
 
@@ -166,6 +188,10 @@ public final class HeldBytes implements AutoCloseable {
         chunks.forEach(source::giveBack);
         chunks.clear();
         size = 0;
+        release();
+    }
+
+    private void release() {
         if (taken != null) {
             taken.close();
             taken = null;

@@ -15,6 +15,7 @@ public final class RequestMemory {
     private static final int SENDING_PART = 4;
 
     private static final int READING_PART = 8;
+    private static final int ARRIVING_PART = 6;
 
     private static final int HELD_SMALL_BYTES = 256 * 1024;
     private static final int HEAP_SMALL_BYTES = 1024 * 1024;
@@ -24,6 +25,8 @@ public final class RequestMemory {
     private static final long WAIT_MS = 25_000;
 
     private final MemoryBudget held;
+    private final MemoryBudget arriving;
+    private final MemoryBudget slow;
     private final MemoryBudget sending;
     private final MemoryBudget reading;
     private final ChunkPool chunks;
@@ -34,11 +37,14 @@ public final class RequestMemory {
     public RequestMemory(long bytesMax) {
         long sendingBytes = bytesMax / SENDING_PART;
         long readingBytes = bytesMax / READING_PART;
-        long heldBytes = bytesMax - sendingBytes - readingBytes;
+        long arrivingBytes = bytesMax / ARRIVING_PART;
+        long heldBytes = bytesMax - sendingBytes - readingBytes - arrivingBytes;
+        this.arriving = new MemoryBudget(arrivingBytes, 0, 0, 0);
+        this.slow = new MemoryBudget(heldBytes / 2, HELD_SMALL_BYTES, WAITING_MAX / 2, WAIT_MS);
         this.held = new MemoryBudget(heldBytes, HELD_SMALL_BYTES, WAITING_MAX, WAIT_MS);
         this.sending = new MemoryBudget(sendingBytes, HEAP_SMALL_BYTES, WAITING_MAX, WAIT_MS);
         this.reading = new MemoryBudget(readingBytes, HEAP_SMALL_BYTES, WAITING_MAX, WAIT_MS);
-        this.chunks = new ChunkPool(heldBytes);
+        this.chunks = new ChunkPool(heldBytes + arrivingBytes);
     }
 
     /** Holds request bodies, and pages of records. */
@@ -49,6 +55,16 @@ public final class RequestMemory {
     /** What {@link #hold} counts by. */
     public MemoryBudget held() {
         return held;
+    }
+
+    /** For the bytes of bodies that have arrived, until a body reserves its whole length. */
+    public MemoryBudget arriving() {
+        return arriving;
+    }
+
+    /** The share of {@link #held} that slow uploads may reserve. It is not memory of its own. */
+    public MemoryBudget slow() {
+        return slow;
     }
 
     /** Part of the heap, for as long as records are cut out of their body and written. */
@@ -74,15 +90,15 @@ public final class RequestMemory {
 
     /** How many requests wait for memory now. */
     public long waitingCount() {
-        return sum(MemoryBudget::waitingCount);
+        return sum(MemoryBudget::waitingCount) + slow.waitingCount();
     }
 
     /** How many requests were refused since the start. */
     public long refusedCount() {
-        return sum(MemoryBudget::refusedCount);
+        return sum(MemoryBudget::refusedCount) + slow.refusedCount();
     }
 
     private long sum(ToLongFunction<MemoryBudget> number) {
-        return Stream.of(held, sending, reading).mapToLong(number).sum();
+        return Stream.of(held, arriving, sending, reading).mapToLong(number).sum();
     }
 }

@@ -1,39 +1,84 @@
 package io.taffrail.gateway.body;
 
+import static io.taffrail.gateway.http.ProblemException.orProblem;
+
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.memory.HeldBytes;
+import io.taffrail.gateway.memory.RequestMemory;
+import io.taffrail.gateway.memory.ReservedMemory;
+import io.taffrail.kernel.fault.Rejected;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A long body that is being received. Its thread waits for a silent client, but its memory is taken
- * back when other requests wait for it. Guarded by itself.
+ * A long body that is being received. It takes memory as its bytes arrive. If it cannot grow, it
+ * waits once for its whole length, so partly received bodies cannot deadlock. Slow bodies then wait
+ * for each other first. The memory of a silent client is taken back when other requests wait for
+ * it. Guarded by itself.
  */
 final class ArrivingBody {
 
     /** Seconds; fewer than a request waits for memory, so that waiting requests get this memory. */
     static final int SILENT_TICKS_MAX = 15;
 
+    /** A body that has been arriving for longer is slow. */
+    private static final long FAST_MS = 200;
+
+    private final RequestMemory memory;
     private final HeldBytes held;
+    private final long expectedBytes;
+    private final LongSupplier elapsedMs;
+    private @Nullable ReservedMemory slowShare;
+    private boolean isReserved;
     private int silentTicks;
     private boolean isGivenUp;
-    private boolean hasEnded;
 
-    ArrivingBody(HeldBytes held) {
+    /** False while it waits for memory, and after its end. */
+    private boolean isReceiving = true;
+
+    /**
+     * @param elapsedMs since the start of the body
+     */
+    ArrivingBody(RequestMemory memory, HeldBytes held, long expectedBytes, LongSupplier elapsedMs) {
+        this.memory = memory;
         this.held = held;
+        this.expectedBytes = expectedBytes;
+        this.elapsedMs = elapsedMs;
     }
 
     /**
-     * @throws ProblemException when its memory was taken back
+     * @throws ProblemException when it gets no memory, or its memory was taken back
      */
-    synchronized void append(byte[] bytes, int length) {
+    void append(byte[] bytes, int length) throws InterruptedException {
+        while (!appendAtOnce(bytes, length)) {
+            if (elapsedMs.getAsLong() > FAST_MS) {
+                slowShare = orProblem(memory.slow().take(expectedBytes));
+            }
+            Rejected none = held.reserve(expectedBytes);
+            if (none != null) {
+                throw new ProblemException(Problem.of(none));
+            }
+            isReserved = true;
+        }
+    }
+
+    private synchronized boolean appendAtOnce(byte[] bytes, int length) {
         requireMemory();
         silentTicks = 0;
-        held.append(bytes, 0, length);
+        isReceiving = isReserved || held.growIn(memory.arriving(), held.size() + length);
+        if (isReceiving) {
+            held.append(bytes, 0, length);
+        }
+        return isReceiving;
     }
 
     /** The body has ended, complete or not; from here on its memory is not taken back. */
     synchronized void end() {
-        hasEnded = true;
+        isReceiving = false;
+        if (slowShare != null) {
+            slowShare.close();
+        }
     }
 
     /**
@@ -61,8 +106,9 @@ final class ArrivingBody {
      */
     synchronized void tick(boolean isWanted) {
         silentTicks++;
-        if (silentTicks > SILENT_TICKS_MAX && isWanted && !hasEnded) {
+        if (silentTicks > SILENT_TICKS_MAX && isWanted && isReceiving) {
             isGivenUp = true;
+            end();
             held.close();
         }
     }

@@ -7,6 +7,7 @@ import io.taffrail.gateway.memory.HeldBytes;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.kernel.fault.Rejected;
+import io.taffrail.kernel.runtime.Clock;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.EOFException;
 import java.io.IOException;
@@ -18,9 +19,8 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads bodies under the bound of the memory that there is for them. A small one is read at once. A
- * large one waits for memory before it is read, so its sender sees a slow connection. It is held
- * outside of the heap until it is complete.
+ * Reads request bodies within the memory limit. A large body is held outside of the heap until it
+ * is complete, and its sender sees a slow connection while it waits for memory.
  */
 public final class BodyReader {
 
@@ -47,10 +47,12 @@ public final class BodyReader {
 
     private final RequestMemory memory;
     private final int bytesMax;
+    private final Clock clock;
     private final long valuesMax;
     private final Set<ArrivingBody> arriving = ConcurrentHashMap.newKeySet();
 
-    public BodyReader(RequestMemory memory, int bytesMax) {
+    public BodyReader(RequestMemory memory, int bytesMax, Clock clock) {
+        this.clock = clock;
         this.memory = memory;
         this.bytesMax = bytesMax;
         this.valuesMax = Math.max(HeldBytes.FIRST_BYTES, memory.bytesMax() / 2 / HEAP_PER_VALUE);
@@ -79,7 +81,7 @@ public final class BodyReader {
 
     /** Once a second: looks for clients that are silent while others wait. */
     public void tick() {
-        boolean isWanted = memory.held().waitingCount() > 0;
+        boolean isWanted = memory.held().waitingCount() + memory.slow().waitingCount() > 0;
         arriving.forEach(body -> body.tick(isWanted));
     }
 
@@ -242,6 +244,7 @@ public final class BodyReader {
     private void fill(HeldBytes held, InputStream body, long expectedBytes)
             throws IOException, InterruptedException {
         byte[] part = new byte[(int) Math.min(expectedBytes + 1, HeldBytes.FIRST_BYTES)];
+        long startNs = clock.nanoTime();
         int n = body.read(part);
         while (n >= 0 && held.size() + n <= HeldBytes.FIRST_BYTES) {
             held.append(part, 0, n);
@@ -250,11 +253,12 @@ public final class BodyReader {
         if (n < 0) {
             return;
         }
-        Rejected none = held.reserve(expectedBytes);
-        if (none != null) {
-            throw new ProblemException(Problem.of(none));
-        }
-        var arrivingBody = new ArrivingBody(held);
+        var arrivingBody =
+                new ArrivingBody(
+                        memory,
+                        held,
+                        expectedBytes,
+                        () -> (clock.nanoTime() - startNs) / 1_000_000);
         arriving.add(arrivingBody);
         try {
             fillOn(arrivingBody, body, part, n);
@@ -267,7 +271,7 @@ public final class BodyReader {
     }
 
     private static void fillOn(ArrivingBody held, InputStream body, byte[] part, int firstLength)
-            throws IOException {
+            throws IOException, InterruptedException {
         int sinceYield = 0;
         for (int n = firstLength; n >= 0; n = body.read(part)) {
             held.append(part, n);

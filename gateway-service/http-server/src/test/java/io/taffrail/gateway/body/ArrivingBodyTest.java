@@ -15,10 +15,33 @@ class ArrivingBodyTest {
 
     private final RequestMemory memory = new RequestMemory(10 << 20);
     private final HeldBytes held = memory.hold();
-    private final ArrivingBody body = new ArrivingBody(held);
+    private final ArrivingBody body = new ArrivingBody(memory, held, 1 << 20, () -> 0);
 
     @Test
-    void itsMemoryGoesToThoseWhoWait() {
+    void memoryIsTakenAsTheBytesArrive() throws Exception {
+        body.append(PART, PART.length);
+
+        assertThat(memory.takenBytes()).isBetween(100_000L, 150_000L);
+    }
+
+    @Test
+    void onlySlowBodiesThatCannotGrowTakeTheShareOfSlowUploads() throws Exception {
+        var slow = new ArrivingBody(memory, memory.hold(), 1 << 20, () -> 1_000);
+        for (int i = 0; i < 10; i++) {
+            body.append(PART, PART.length);
+        }
+        assertThat(memory.slow().takenBytes()).isZero();
+
+        for (int i = 0; i < 10; i++) {
+            slow.append(PART, PART.length);
+        }
+        assertThat(memory.slow().takenBytes()).isEqualTo(1 << 20);
+        slow.end();
+        assertThat(memory.slow().takenBytes()).isZero();
+    }
+
+    @Test
+    void itsMemoryGoesToThoseWhoWait() throws Exception {
         body.append(PART, PART.length);
         beSilent(true);
         assertThat(memory.takenBytes()).isZero();
@@ -29,7 +52,7 @@ class ArrivingBodyTest {
     }
 
     @Test
-    void itMayTakeItsTimeWhileNobodyWaits() {
+    void itMayTakeItsTimeWhileNobodyWaits() throws Exception {
         body.append(PART, PART.length);
         beSilent(false);
         body.append(PART, PART.length);

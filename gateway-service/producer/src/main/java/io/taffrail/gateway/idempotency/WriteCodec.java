@@ -6,6 +6,7 @@ import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.TopicRecord;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
+import io.taffrail.protocol.records.PackedHeaders;
 import io.taffrail.protocol.records.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -86,7 +87,8 @@ final class WriteCodec {
         long timestampMs = in.number();
         byte[] key = bytes(in);
         byte[] value = bytes(in);
-        List<RecordHeader> headers = in.list(() -> new RecordHeader(in.text(), bytes(in)));
+        List<RecordHeader> headers =
+                in.addAll(new PackedHeaders(), () -> new RecordHeader(in.text(), bytes(in)));
         return new NewRecord(key, value, headers, partition, timestampMs);
     }
 

@@ -6,10 +6,9 @@ import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import io.taffrail.protocol.records.CorruptBatchException;
+import io.taffrail.protocol.records.PackedHeaders;
 import io.taffrail.protocol.records.RecordHeader;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -100,11 +99,7 @@ final class GatheringBatch {
     }
 
     private static NewRecord copy(BatchReader record) throws CorruptBatchException {
-        List<RecordHeader> headers = new ArrayList<>();
-        record.forEachHeader((name, value) ->
-                headers.add(
-                        new RecordHeader(
-                                StandardCharsets.UTF_8.decode(name).toString(), bytes(value))));
+        List<RecordHeader> headers = PackedHeaders.of(record);
         return new NewRecord(
                 bytes(record.key()),
                 bytes(record.value()),

@@ -4,11 +4,11 @@ import io.taffrail.gateway.schema.DataEncoder;
 import io.taffrail.gateway.schema.DataOrigin;
 import io.taffrail.gateway.schema.StoredKeys.StoredKey;
 import io.taffrail.protocol.records.BatchWriter;
+import io.taffrail.protocol.records.PackedHeaders;
 import io.taffrail.protocol.records.RecordHeader;
 import io.taffrail.schema.RecordId;
 import io.taffrail.schema.SchemaHeader;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +33,8 @@ public record NewRecord(
 
     /** The memory that a waiting record takes beside its own bytes. */
     private static final int OVERHEAD_BYTES = 64;
+
+    private static final int HEADER_OVERHEAD_BYTES = 8;
 
     /** A record whose request states nothing about its data, or that is already encoded. */
     public NewRecord(
@@ -91,8 +93,7 @@ public record NewRecord(
 
     /** The same record with the bytes, the schema header and the partition of a stored key. */
     public NewRecord withStoredKey(StoredKey stored) {
-        List<RecordHeader> all = new ArrayList<>(headers);
-        all.removeIf(each -> each.key().equals(SchemaHeader.name(true)));
+        List<RecordHeader> all = headersExcept(SchemaHeader.name(true));
         if (stored.header() != null) {
             all.add(new RecordHeader(SchemaHeader.name(true), stored.header()));
         }
@@ -119,11 +120,13 @@ public record NewRecord(
 
     /** A schema id in a header would override the prefix that encoding adds. */
     List<RecordHeader> headersWithoutSchema(boolean isKey) {
-        return schemaHeader(isKey) == null
-                ? headers
-                : headers.stream()
-                        .filter(each -> !each.key().equals(SchemaHeader.name(isKey)))
-                        .toList();
+        return schemaHeader(isKey) == null ? headers : headersExcept(SchemaHeader.name(isKey));
+    }
+
+    private List<RecordHeader> headersExcept(String name) {
+        List<RecordHeader> others = new PackedHeaders();
+        headers.stream().filter(each -> !each.key().equals(name)).forEach(others::add);
+        return others;
     }
 
     /** The schema id in the headers for the key or the value, or null. */
@@ -153,7 +156,10 @@ public record NewRecord(
         weight += value == null ? 0 : value.length;
         for (RecordHeader header : headers) {
             byte[] headerValue = header.value();
-            weight += 3 * header.key().length() + (headerValue == null ? 0 : headerValue.length);
+            weight +=
+                    HEADER_OVERHEAD_BYTES
+                            + 3 * header.key().length()
+                            + (headerValue == null ? 0 : headerValue.length);
         }
         return weight;
     }

@@ -7,11 +7,11 @@ import io.taffrail.gateway.json.JsonObject;
 import io.taffrail.gateway.json.LenientBase64;
 import io.taffrail.gateway.json.Timestamps;
 import io.taffrail.gateway.schema.DataOrigin;
+import io.taffrail.protocol.records.PackedHeaders;
 import io.taffrail.protocol.records.RecordHeader;
 import io.taffrail.schema.RecordId;
 import io.taffrail.schema.format.GivenData.Notation;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -235,7 +235,7 @@ public final class RecordEnvelope {
         if (!member.isObject()) {
             throw new Malformed("\"headers\" is not an object: use {\"name\":\"value\"}");
         }
-        List<RecordHeader> headers = new ArrayList<>();
+        List<RecordHeader> headers = new PackedHeaders();
         JsonObject each = member.object();
         while (each.next()) {
             headers.add(new RecordHeader(each.name(), bytes(each, DataFormat.AUTO)));
@@ -251,7 +251,7 @@ public final class RecordEnvelope {
         if (!member.isArray()) {
             throw malformed;
         }
-        List<RecordHeader> headers = new ArrayList<>();
+        List<RecordHeader> headers = new PackedHeaders();
         JsonArray pairs = member.array();
         while (pairs.next()) {
             JsonObject element = pairs.element(member.name());

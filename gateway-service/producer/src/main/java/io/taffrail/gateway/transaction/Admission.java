@@ -37,6 +37,13 @@ public final class Admission {
     /** A topic, and how its records are written. */
     private record Target(TopicImage topic, RecordForm form, @Nullable StableKeys keys) {}
 
+    /** Reserves the memory of records that a schema has made larger, such as by default values. */
+    @FunctionalInterface
+    public interface Expansion {
+        /** Called for each record of a write. Returns why there is no memory, or null. */
+        @Nullable Rejected add(NewRecord requested, NewRecord encoded);
+    }
+
     private final TopicDirectory topics;
     private final BatchingProducer producer;
     private final Clock clock;
@@ -49,21 +56,25 @@ public final class Admission {
 
     /** For one topic, which was found for the caller. */
     public Answer<AtomicWrite> admit(
-            CallerAccess caller, TopicImage topic, List<NewRecord> records) {
+            CallerAccess caller, TopicImage topic, List<NewRecord> records, Expansion expansion) {
         Answer<RecordForm> found = producer.form(topic);
         if (!(found instanceof Answer.Given<RecordForm>(RecordForm form))) {
             return found.map(_ -> new AtomicWrite(List.of(), Map.of()));
         }
-        return admit(caller, topic, form, records);
+        return admit(caller, topic, form, records, expansion);
     }
 
     /** The same with a form that the caller has chosen. */
     public Answer<AtomicWrite> admit(
-            CallerAccess caller, TopicImage topic, RecordForm form, List<NewRecord> records) {
+            CallerAccess caller,
+            TopicImage topic,
+            RecordForm form,
+            List<NewRecord> records,
+            Expansion expansion) {
         var target = new Target(topic, form, producer.stableKeys(topic, form));
         List<TopicRecord> placed = new ArrayList<>();
         for (NewRecord record : records) {
-            switch (place(caller, target, record)) {
+            switch (place(caller, target, record, expansion)) {
                 case Answer.Given<TopicRecord>(TopicRecord at) -> placed.add(at);
                 case Answer.Refused<TopicRecord>(Rejected why) -> {
                     return Answer.refused(records.size() == 1 ? why : ofRecord(placed.size(), why));
@@ -77,7 +88,7 @@ public final class Admission {
     }
 
     /** For any topics and groups. Nothing is made before all rights are there. */
-    public Answer<AtomicWrite> admit(CallerAccess caller, AtomicWrite asked) {
+    public Answer<AtomicWrite> admit(CallerAccess caller, AtomicWrite asked, Expansion expansion) {
         Rejected objection = objectionToAll(caller, asked);
         if (objection != null) {
             return Answer.refused(objection);
@@ -95,7 +106,7 @@ public final class Admission {
                 }
                 found.put(record.topic(), target);
             }
-            switch (place(caller, target, record.record())) {
+            switch (place(caller, target, record.record(), expansion)) {
                 case Answer.Given<TopicRecord>(TopicRecord at) -> placed.add(at);
                 case Answer.Refused<TopicRecord>(Rejected why) -> {
                     return Answer.refused(ofRecord(placed.size(), why));
@@ -158,10 +169,9 @@ public final class Admission {
         if (recordCount > RECORDS_MAX) {
             return new Rejected(
                     Rejection.RECORD_LIST_TOO_LARGE,
-                    "the atomic write has "
-                            + recordCount
-                            + " records, but the limit is "
+                    "the atomic write has more than "
                             + RECORDS_MAX
+                            + " records, which is the limit"
                             + ": send them in several requests");
         }
         return objection(topics.image());
@@ -183,7 +193,8 @@ public final class Admission {
                                 + ": run kafka-features upgrade once all nodes are upgraded");
     }
 
-    private Answer<TopicRecord> place(CallerAccess caller, Target target, NewRecord record) {
+    private Answer<TopicRecord> place(
+            CallerAccess caller, Target target, NewRecord record, Expansion expansion) {
         TopicImage topic = target.topic();
         Rejected objection = topics.objection(topic.name(), record, clock.nowMs());
         return objection != null
@@ -195,7 +206,12 @@ public final class Admission {
                                 target.keys(),
                                 record,
                                 topics.recordBytesMax(topic.name()))
-                        .map(placed -> new TopicRecord(topic.name(), placed));
+                        .flatMap(placed -> {
+                            Rejected noMemory = expansion.add(record, placed);
+                            return noMemory == null
+                                    ? Answer.of(new TopicRecord(topic.name(), placed))
+                                    : Answer.refused(noMemory);
+                        });
     }
 
     private static Rejected ofRecord(int number, Rejected why) {

@@ -28,6 +28,8 @@ public final class TransactionReader {
     /** The limit of a string in the records of the offsets topic. */
     private static final int GROUP_BYTES_MAX = Short.MAX_VALUE;
 
+    private static final int OFFSETS_MAX = 50_000;
+
     private TransactionReader() {}
 
     /**
@@ -54,7 +56,8 @@ public final class TransactionReader {
         }
         List<TopicRecord> records = new ArrayList<>();
         JsonArray each = member.array();
-        while (each.next()) {
+        // One record beyond the limit is enough for the write to be rejected.
+        while (records.size() <= Admission.RECORDS_MAX && each.next()) {
             try {
                 var record = RecordEnvelope.parse(bytes, each.start(), each.end(), nowMs, "topic");
                 records.add(new TopicRecord(topic(bytes, each, records.size()), record));
@@ -83,6 +86,7 @@ public final class TransactionReader {
         }
         Map<String, Map<TopicPartition, Long>> byGroup = new HashMap<>();
         JsonObject groups = member.object();
+        int count = 0;
         while (groups.next()) {
             int nameBytes = groups.name().getBytes(StandardCharsets.UTF_8).length;
             if (nameBytes > GROUP_BYTES_MAX) {
@@ -100,6 +104,11 @@ public final class TransactionReader {
             Map<TopicPartition, Long> next = new HashMap<>();
             JsonArray each = groups.array();
             while (each.next()) {
+                if (++count > OFFSETS_MAX) {
+                    throw new IllegalArgumentException(
+                            "the transaction has more than %d offsets, which is the limit: commit them in several requests"
+                                    .formatted(OFFSETS_MAX));
+                }
                 place(bytes, each, next);
             }
             if (!next.isEmpty()) {

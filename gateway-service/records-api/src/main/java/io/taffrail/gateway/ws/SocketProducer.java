@@ -2,6 +2,7 @@ package io.taffrail.gateway.ws;
 
 import io.taffrail.gateway.access.CallerAccess;
 import io.taffrail.gateway.link.Answer;
+import io.taffrail.gateway.rest.write.ExpandedRecords;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.Places;
 import io.taffrail.kernel.access.QuotaKey;
@@ -45,25 +46,29 @@ final class SocketProducer {
 
     void transact(Command.Transact command, SocketTransactions members) {
         Rejected overQuota = caller.overQuota(QuotaKey.PRODUCER_BYTE_RATE);
+        ExpandedRecords expanded = services.pipeline().expandedRecords();
         Answer<AtomicWrite> admitted =
                 overQuota == null
-                        ? services.admission().admit(caller, command.asked())
+                        ? services.admission().admit(caller, command.asked(), expanded)
                         : Answer.refused(overQuota);
         switch (admitted) {
-            case Answer.Refused<AtomicWrite>(Rejected why) ->
-                    replies()
-                            .add(
-                                    members.write(
-                                                    command.asked(),
-                                                    _ ->
-                                                            CompletableFuture.completedFuture(
-                                                                    Answer.refused(why)))
-                                            .thenApply(_ -> ServerFrames.error(command.id(), why)));
+            case Answer.Refused<AtomicWrite>(Rejected why) -> {
+                expanded.close();
+                replies()
+                        .add(
+                                members.write(
+                                                command.asked(),
+                                                _ ->
+                                                        CompletableFuture.completedFuture(
+                                                                Answer.refused(why)))
+                                        .thenApply(_ -> ServerFrames.error(command.id(), why)));
+            }
             case Answer.Given<AtomicWrite>(AtomicWrite write) -> {
                 caller.uses(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
                 replies()
                         .add(
                                 members.write(write, services.transactions()::write)
+                                        .whenComplete((_, _) -> expanded.close())
                                         .thenApply(answer ->
                                                 switch (answer) {
                                                     case Answer.Given<Places>(Places places) ->

@@ -8,10 +8,10 @@ import io.taffrail.gateway.json.Timestamps;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.rest.write.RequestSchemas;
 import io.taffrail.gateway.rest.write.RequestSchemas.Chosen;
+import io.taffrail.protocol.records.PackedHeaders;
 import io.taffrail.protocol.records.RecordHeader;
 import io.taffrail.schema.format.Misfit;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -218,7 +218,7 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
                     "The field headers must be an array such as"
                             + " [{\"name\":\"n\",\"value\":\"base64\"}].");
         }
-        List<RecordHeader> headers = new ArrayList<>();
+        List<RecordHeader> headers = new PackedHeaders();
         JsonArray each = member.array();
         while (each.next()) {
             headers.add(header(each, bytes));

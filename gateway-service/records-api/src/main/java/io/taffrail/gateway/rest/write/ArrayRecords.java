@@ -49,9 +49,10 @@ public final class ArrayRecords implements RecordSource {
     @Override
     public List<NewRecord> next() {
         List<NewRecord> records = new ArrayList<>();
-        int end = elements.start() + PORTION_BYTES;
-        while (hasNext && records.size() < PORTION_RECORDS && elements.start() < end) {
+        long bytes = 0;
+        while (hasNext && records.size() < PORTION_RECORDS && bytes < PORTION_BYTES) {
             records.add(reader.read(elements, index++));
+            bytes += records.getLast().weightBytes();
             hasNext = elements.next();
         }
         return records;

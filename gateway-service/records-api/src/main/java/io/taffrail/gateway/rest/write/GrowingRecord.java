@@ -2,6 +2,7 @@ package io.taffrail.gateway.rest.write;
 
 import static io.taffrail.gateway.http.ProblemException.orProblem;
 
+import io.taffrail.gateway.http.Problem;
 import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.json.JsonStream.Growth;
 import io.taffrail.gateway.memory.MemoryBudget;
@@ -15,8 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class GrowingRecord implements Growth, AutoCloseable {
 
-    /** The old array is there until it is copied into the new one. */
-    private static final int COPIES = 2;
+    /** The buffer, the record that is cut out of it, its value and the batch. */
+    private static final int COPIES = 4;
+
+    /** A buffer is not counted while its stream waits, so only a small one may wait. */
+    private static final int WAITING_BYTES_MAX = 256 * 1024;
 
     private final MemoryBudget budget;
     private @Nullable ReservedMemory taken;
@@ -33,7 +37,17 @@ final class GrowingRecord implements Growth, AutoCloseable {
         // The present memory is given back first: two requests that hold memory and wait for more
         // could wait for each other.
         close();
-        taken = orProblem(budget.take(COPIES * (long) bytes));
+        long needed = COPIES * (long) bytes;
+        taken =
+                bytes <= WAITING_BYTES_MAX
+                        ? orProblem(budget.take(needed))
+                        : budget.takeAtOnce(needed);
+        if (taken == null) {
+            throw new ProblemException(
+                    Problem.overloaded(
+                            "no memory is available for a record of more than %d bytes: retry, or increase taffrail.gateway.request-bytes-max"
+                                    .formatted(bytes / 2)));
+        }
     }
 
     @Override

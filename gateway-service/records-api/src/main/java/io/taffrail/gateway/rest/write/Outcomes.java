@@ -23,6 +23,9 @@ public final class Outcomes implements AutoCloseable {
     /** Partition, or the refusal's number below 0; how many; first offset; timestamp. */
     private static final int ENTRY_BYTES = 4 + 4 + 8 + 8;
 
+    /** For all different errors of a request, which stay on the heap until the response is sent. */
+    private static final int MESSAGE_CHARS_MAX = 256 * 1024;
+
     private final HeldBytes entries;
     private final Map<Rejected, Integer> refusalNumbers = new HashMap<>();
     private final List<Rejected> refusals = new ArrayList<>();
@@ -35,6 +38,7 @@ public final class Outcomes implements AutoCloseable {
 
     private int count;
     private int refusedCount;
+    private int messageChars;
     private @Nullable Rejected lastRefusal;
 
     /** Receives the outcomes one after the other. */
@@ -82,10 +86,19 @@ public final class Outcomes implements AutoCloseable {
         }
     }
 
-    private int number(Rejected refusal) {
+    private int number(Rejected rejection) {
+        boolean isListed =
+                messageChars < MESSAGE_CHARS_MAX || refusalNumbers.containsKey(rejection);
         return refusalNumbers.computeIfAbsent(
-                refusal,
+                isListed
+                        ? rejection
+                        : new Rejected(
+                                rejection.reason(),
+                                "the record was rejected with "
+                                        + rejection.reason()
+                                        + ", and this response has too many errors to describe it: send it in a smaller request"),
                 added -> {
+                    messageChars += added.message().length();
                     refusals.add(added);
                     return refusals.size() - 1;
                 });

@@ -1,6 +1,10 @@
 package io.taffrail.gateway.rest.write;
 
+import io.taffrail.gateway.body.BodyReader;
 import io.taffrail.gateway.produce.NewRecord;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -52,19 +56,33 @@ public interface RecordSource {
     default RecordSource map(int heapFactor, UnaryOperator<NewRecord> conversion) {
         RecordSource records = this;
         return new RecordSource() {
+            private Iterator<NewRecord> unconverted = Collections.emptyIterator();
+            private long heapBytes;
+
             @Override
             public boolean hasNext() {
-                return records.hasNext();
+                return unconverted.hasNext() || records.hasNext();
             }
 
             @Override
             public long nextHeapBytes() {
-                return heapFactor * records.nextHeapBytes();
+                return unconverted.hasNext() ? heapBytes : heapFactor * records.nextHeapBytes();
             }
 
             @Override
             public List<NewRecord> next() {
-                return records.next().stream().map(conversion).toList();
+                if (!unconverted.hasNext()) {
+                    heapBytes = nextHeapBytes();
+                    unconverted = records.next().iterator();
+                }
+                // Default values can make a record far larger than it was in the request.
+                List<NewRecord> converted = new ArrayList<>();
+                long bytes = 0;
+                while (unconverted.hasNext() && bytes < BodyReader.PORTION_BYTES) {
+                    converted.add(conversion.apply(unconverted.next()));
+                    bytes += converted.getLast().weightBytes();
+                }
+                return converted;
             }
         };
     }

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class WritePipeline {
 
     /** A keyed write is encoded for its key's owner, decoded there, and copied into batches. */
-    private static final int HEAP_PER_STORED_BYTE = 4;
+    static final int HEAP_PER_STORED_BYTE = 4;
 
     /** An excess of this size is not worth a second reservation. */
     private static final int SMALL_BYTES = 64 * 1024;
@@ -220,14 +220,22 @@ public final class WritePipeline {
      */
     Places transact(HttpCall call, @Nullable RequestKey key, AtomicWrite requested) {
         CallerAccess caller = call.caller();
-        if (key != null) {
-            return keyed.send(call, key, requested, () -> admission.admit(caller, requested));
+        try (var expanded = expandedRecords()) {
+            if (key != null) {
+                return keyed.send(
+                        call, key, requested, () -> admission.admit(caller, requested, expanded));
+            }
+            AtomicWrite write = orProblem(admission.admit(caller, requested, expanded));
+            Places places = orProblem(transactions.write(write).join());
+            caller.uses(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
+            recordsIn.accept(places.count());
+            return places;
         }
-        AtomicWrite write = orProblem(admission.admit(caller, requested));
-        Places places = orProblem(transactions.write(write).join());
-        caller.uses(QuotaKey.PRODUCER_BYTE_RATE, write.weightBytes());
-        recordsIn.accept(places.count());
-        return places;
+    }
+
+    /** To be closed when the atomic write has ended. */
+    public ExpandedRecords expandedRecords() {
+        return new ExpandedRecords(memory);
     }
 
     /** A keyed write of records that are already encoded in that form. */
@@ -237,8 +245,13 @@ public final class WritePipeline {
             TopicImage topic,
             RecordForm form,
             Supplier<List<NewRecord>> records) {
-        return keyed.send(
-                call, key, topic, () -> admission.admit(call.caller(), topic, form, records.get()));
+        try (var expanded = expandedRecords()) {
+            return keyed.send(
+                    call,
+                    key,
+                    topic,
+                    () -> admission.admit(call.caller(), topic, form, records.get(), expanded));
+        }
     }
 
     /**
@@ -248,15 +261,20 @@ public final class WritePipeline {
     private Places writeOnce(
             HttpCall call, RequestKey key, TopicImage found, Supplier<List<NewRecord>> records) {
         TopicImage topic = orProblem(topics.refresh(found));
-        return keyed.send(
-                call, key, topic, () -> admission.admit(call.caller(), topic, records.get()));
+        try (var expanded = expandedRecords()) {
+            return keyed.send(
+                    call,
+                    key,
+                    topic,
+                    () -> admission.admit(call.caller(), topic, records.get(), expanded));
+        }
     }
 
     private Places readAndWriteOnce(
             HttpCall call, RequestKey key, TopicImage topic, Supplier<RecordSource> body)
             throws InterruptedException {
         List<NewRecord> all = new ArrayList<>();
-        long storedBytes;
+        long storedBytes = 0;
         ReservedMemory heap = null;
         try {
             try {
@@ -264,9 +282,10 @@ public final class WritePipeline {
                 heap = memory.sending().takeToGoOn(records.nextHeapBytes());
                 while (records.hasNext() && all.size() <= Admission.RECORDS_MAX) {
                     heap.adjust(heap.bytes() + records.nextHeapBytes());
-                    all.addAll(records.next());
+                    List<NewRecord> portion = records.next();
+                    storedBytes = addStoredBytes(storedBytes, portion);
+                    all.addAll(portion);
                 }
-                storedBytes = storedBytes(all);
             } catch (ProblemException invalid) {
                 // An earlier request may have been stored under other schemas or limits.
                 return writeOnce(
@@ -291,12 +310,12 @@ public final class WritePipeline {
     }
 
     /** Records share their request's key and headers, but each is stored with a copy. */
-    private long storedBytes(List<NewRecord> records) {
-        long bytes = records.stream().mapToLong(NewRecord::weightBytes).sum();
+    private long addStoredBytes(long before, List<NewRecord> records) {
+        long bytes = before + records.stream().mapToLong(NewRecord::weightBytes).sum();
         if (bytes > storedBytesMax) {
             throw new ProblemException(
                     Problem.tooLarge(
-                            "the records have %d bytes with their keys and headers, but the limit for a request with an Idempotency-Key is %d: send them in several requests"
+                            "the records have at least %d bytes with their keys and headers, but the limit for a request with an Idempotency-Key is %d: send them in several requests"
                                     .formatted(bytes, storedBytesMax)));
         }
         return bytes;

@@ -9,6 +9,7 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.memory.RequestMemory;
 import io.taffrail.gateway.registry.MemoryRegistry;
+import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ class ApiCasesTest {
                     new RegistryServlet(
                             gateway.registry(),
                             gateway.parsing(),
-                            new BodyReader(new RequestMemory(10 << 20), 1 << 20),
+                            new BodyReader(new RequestMemory(10 << 20), 1 << 20, Clock.system()),
                             "test");
             for (Case each : story.cases) {
                 String answer = ask(servlet, each.request);
