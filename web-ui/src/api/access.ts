@@ -1,6 +1,7 @@
 // Users and what they may do, through the public API (docs/guides/authorization.md).
 import type { Operation } from "../session/session";
-import { type Change, within } from "./admin";
+import { within } from "./admin";
+import type { Change } from "./change";
 import { getJson } from "./http";
 
 interface Listing<T> {

@@ -1,5 +1,6 @@
 // The dashboard makes all changes through the public API (docs/reference/admin-api.md).
 import { curlData, type ShellCommand, shellCommand } from "../format/shell";
+import type { Change } from "./change";
 import { getJson, send } from "./http";
 import type { PartitionTarget, Planned } from "./plan";
 import type { OpenTransaction } from "./types";
@@ -52,19 +53,6 @@ export interface Move {
 export interface ReassignmentTarget extends PartitionTarget {
   /** The replicas that the partition has or is moving to. */
   before: number[] | null;
-}
-
-/** A change that has not been made yet: what would be sent, so that it can be shown, copied, and then sent. */
-export interface Change {
-  method: "POST" | "PUT" | "PATCH" | "DELETE";
-  path: string;
-  /** A file is sent as it is. */
-  body?: unknown;
-  /** Sent as it is, in place of a body in JSON. */
-  text?: string;
-  headers?: Record<string, string>;
-  /** Whether the route is destructive, and so supports `dry_run` and `plan_id`. */
-  isPlanned?: true;
 }
 
 export const within = (clusterId: string, ...segments: (string | number)[]) =>

@@ -1,4 +1,5 @@
-import { type Change, type Setting, within } from "./admin";
+import { type Setting, within } from "./admin";
+import type { Change } from "./change";
 import { getJson } from "./http";
 
 /** What a broker says of a setting; one that the gateway's build does not know has no type. */

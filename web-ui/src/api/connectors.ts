@@ -1,5 +1,5 @@
 // Connectors of Kafka Connect, as the gateway passes them on (docs/reference/dashboard-api.md).
-import type { Change } from "./admin";
+import type { Change } from "./change";
 import { getJson } from "./http";
 import type { Maybe } from "./types";
 

@@ -1,4 +1,4 @@
-import type { Change } from "./admin";
+import type { Change } from "./change";
 
 /** What moving a leader cost, in milliseconds (docs/reference/dashboard-api.md). */
 export interface DrillReport {

@@ -1,5 +1,5 @@
 // Destructive requests are previewed with a dry run, and then applied with its plan id (docs/reference/admin-api.md).
-import type { Change } from "./admin";
+import type { Change } from "./change";
 import { getJson, send } from "./http";
 import type { Problem } from "./types";
 

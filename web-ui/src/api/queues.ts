@@ -1,5 +1,5 @@
 // Work queues, through the public API (docs/guides/queues-http.md).
-import type { Change } from "./admin";
+import type { Change } from "./change";
 import { getJson } from "./http";
 
 /** A count is null while a partition does not report it. */

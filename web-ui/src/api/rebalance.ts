@@ -1,4 +1,5 @@
-import { type Change, within } from "./admin";
+import { within } from "./admin";
+import type { Change } from "./change";
 import { getJson } from "./http";
 import type { Planned } from "./plan";
 

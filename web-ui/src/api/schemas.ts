@@ -1,5 +1,5 @@
 // The schema registry, through the API that serializers use too.
-import type { Change } from "./admin";
+import type { Change } from "./change";
 import { getJson, send } from "./http";
 
 export const LANGUAGES = ["AVRO", "JSON", "PROTOBUF"] as const;

@@ -1,5 +1,5 @@
 // The latest records of a compacted topic, by key (docs/guides/tables.md).
-import type { Change } from "./admin";
+import type { Change } from "./change";
 import { getText } from "./http";
 import { BYTES, parseWithRecords, type RecordPage, type StoredRecord } from "./records";
 import type { Topic } from "./types";

@@ -1,5 +1,6 @@
 // Topics without their records, as files that can be kept and sent back (docs/reference/admin-api.md).
-import { type Change, within } from "./admin";
+import { within } from "./admin";
+import type { Change } from "./change";
 import { getJson } from "./http";
 import type { Planned } from "./plan";
 

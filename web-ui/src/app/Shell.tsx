@@ -1,4 +1,4 @@
-import { Link, Outlet, type RegisteredRouter, useLocation } from "@tanstack/react-router";
+import { Link, Outlet, useLocation } from "@tanstack/react-router";
 import { lazy, Suspense, useEffect, useState } from "react";
 import { prefix } from "../api/gateway";
 import type { Overview } from "../api/types";
@@ -17,8 +17,6 @@ import { StaleData } from "./StaleData";
 import { chooseTheme, THEMES, useTheme } from "./theme";
 import { useShortcuts } from "./useShortcuts";
 import { ZONE } from "../format/times";
-
-export type ToPath = Extract<keyof RegisteredRouter["routesByPath"], "/" | "/topics" | "/schemas" | "/groups" | "/queues" | "/transactions" | "/connectors" | "/webhooks" | "/brokers" | "/events" | "/playground" | "/follow" | "/sql" | "/topology" | "/reassign" | "/settings" | "/security">;
 
 const loadPalette = () => import("./Palette");
 const Palette = lazy(() => loadPalette().then((module) => ({ default: module.Palette })));

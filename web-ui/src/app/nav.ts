@@ -1,5 +1,7 @@
+import type { RegisteredRouter } from "@tanstack/react-router";
 import { mayOnCluster, type Operation, type Session } from "../session/session";
-import type { ToPath } from "./Shell";
+
+type ToPath = Extract<keyof RegisteredRouter["routesByPath"], "/" | "/topics" | "/schemas" | "/groups" | "/queues" | "/transactions" | "/connectors" | "/webhooks" | "/brokers" | "/events" | "/playground" | "/follow" | "/sql" | "/topology" | "/reassign" | "/settings" | "/security">;
 
 /** The key that goes with K, as this machine's keyboard has it. */
 export const MODIFIER = /Mac|iP/.test(navigator.userAgent) ? "⌘" : "Ctrl";

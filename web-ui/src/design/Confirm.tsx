@@ -1,6 +1,7 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useId } from "react";
-import { asCurl, carryOut, type Change } from "../api/admin";
+import { asCurl, carryOut } from "../api/admin";
+import type { Change } from "../api/change";
 import { gatewayAddress } from "../api/gateway";
 import { applying, dryRun, type Plan, PLAN_CHANGED, type Planned, targetChanged } from "../api/plan";
 import { useAction } from "../api/useAction";

@@ -2,7 +2,7 @@
 import { diffLines } from "diff";
 import type { Language } from "../api/schemas";
 import { indented } from "../json/source";
-import type { Field } from "./fields";
+import type { Field } from "./field";
 
 export interface Difference {
   kind: "added" | "removed" | "changed";

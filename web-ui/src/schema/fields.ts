@@ -2,16 +2,8 @@
 import type { Language } from "../api/schemas";
 import { isJson } from "../decode/reading";
 import { elementsOf, membersOf } from "../json/source";
+import type { Field } from "./field";
 import { protobufFields } from "./protobuf";
-
-export interface Field {
-  /** `items[].price`; `{}` stands for the values of a map. Empty for the whole. */
-  path: string;
-  type: string;
-  /** Whether it may be missing: a default, or "required". */
-  presence: string;
-  doc?: string;
-}
 
 /** A number as written, because JSON.parse rounds 64-bit defaults and limits. */
 class Numeral {

@@ -1,4 +1,4 @@
-import type { Field } from "./fields";
+import type { Field } from "./field";
 
 const COMMENT = /"(?:[^"\\\n]|\\.)*"|\/\/[^\n]*|\/\*[\s\S]*?\*\//g;
 /** A block that begins, one that ends, a field, or a value of an enum. */

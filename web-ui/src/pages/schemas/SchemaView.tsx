@@ -5,7 +5,8 @@ import { Notice, Panel } from "../../design/Panel";
 import { type Column, Table } from "../../design/Table";
 import { grouped } from "../../format/numbers";
 import { readable } from "../../schema/differences";
-import { type Field, FIELDS_MAX, fieldsOf } from "../../schema/fields";
+import type { Field } from "../../schema/field";
+import { FIELDS_MAX, fieldsOf } from "../../schema/fields";
 import styles from "./Schemas.module.css";
 
 type View = "Fields" | "Text";

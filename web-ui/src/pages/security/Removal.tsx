@@ -1,4 +1,4 @@
-import type { Change } from "../../api/admin";
+import type { Change } from "../../api/change";
 import { Confirm } from "../../design/Confirm";
 import { Button } from "../../design/Controls";
 import type { Column } from "../../design/Table";

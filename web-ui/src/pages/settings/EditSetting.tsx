@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from "react";
-import type { Change } from "../../api/admin";
+import type { Change } from "../../api/change";
 import { Confirm } from "../../design/Confirm";
 import { Field } from "../../design/Controls";
 import styles from "./Settings.module.css";
