@@ -14,6 +14,9 @@ client_options=(-Xms512m -Xmx512m -XX:+UseSerialGC --enable-native-access=ALL-UN
 # What is measured has both of the JVM's compilers; `taffrail cluster up` leaves one out where nodes are more than processors.
 export TAFFRAIL_JAVA_OPTS=${TAFFRAIL_JAVA_OPTS:-}
 
+export KAFKA_HOME=${KAFKA_HOME:-$target/kafka}
+KAFKA_PEER=${KAFKA_PEER:-$home/bench/kafka/control}
+
 say() { echo "$(basename "$0"): $*" >&2; }
 fail() { say "$*"; exit 1; }
 
