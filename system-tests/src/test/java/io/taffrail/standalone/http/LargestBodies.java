@@ -14,7 +14,7 @@ record LargestBodies(JsonNode api) {
     /** Just below the limits of a node with the default heap. */
     static final int BYTES = 10_000_000;
 
-    static final int CONTROL_VALUES = 190_000;
+    static final int CONTROL_VALUES = 78_000;
 
     private static final String NUMBER = "§";
     private static final String OPEN = "«";

@@ -37,7 +37,7 @@ public final class BodyReader {
     private static final int HEAP_PER_BYTE_OF_ELEMENTS = 1;
 
     /** A value of a control request as an object, and its part of the plan and the response. */
-    private static final int HEAP_PER_VALUE = 320;
+    private static final int HEAP_PER_VALUE = 800;
 
     /**
      * After so many bytes other requests get their turn: a virtual thread keeps its processor while

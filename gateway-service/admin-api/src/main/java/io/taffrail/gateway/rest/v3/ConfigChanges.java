@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** Settings in version 3's words, whatever they are settings of. */
 final class ConfigChanges {
 
+    /** More than there are settings. */
+    private static final int CHANGES_MAX = 1_000;
+
     private ConfigChanges() {}
 
     static List<ConfigChange> of(Requests.Alterations alterations) {
@@ -31,6 +34,11 @@ final class ConfigChanges {
     static List<ConfigChange> of(@Nullable List<Requests.Alteration> data, String member) {
         if (data == null) {
             throw Cluster.invalid("The field " + member + " is required. It lists the changes.");
+        }
+        if (data.size() > CHANGES_MAX) {
+            throw Cluster.invalid(
+                    "The field %s has %d changes, but the limit is %d. List each setting once."
+                            .formatted(member, data.size(), CHANGES_MAX));
         }
         List<ConfigChange> changes = new ArrayList<>();
         for (Requests.Alteration alteration : data) {

@@ -123,7 +123,9 @@ public final class TopicDefinitionsController {
     @PutMapping(produces = "application/json")
     TopicImport importAll(HttpServletRequest request, @PathVariable("cluster") String clusterId)
             throws IOException, InterruptedException {
-        return apply(request, clusterId, read(request));
+        try (Body body = bodies.readControl(request)) {
+            return apply(request, clusterId, read(body));
+        }
     }
 
     @Operation(
@@ -137,26 +139,26 @@ public final class TopicDefinitionsController {
             @PathVariable("cluster") String clusterId,
             @PathVariable("topic") String name)
             throws IOException, InterruptedException {
-        List<TopicDefinition> topics = read(request);
-        boolean isOfPath = topics.size() == 1 && topics.getFirst().name().equals(name);
-        if (!isOfPath) {
-            throw Cluster.invalid(
-                    "The path names topic "
-                            + name
-                            + ", but the file defines "
-                            + topics.stream()
-                                    .limit(OBJECTIONS_NAMED_MAX)
-                                    .map(TopicDefinition::name)
-                                    .collect(Collectors.joining(", "))
-                            + ". Use the same topic in both, or remove the topic from the path.");
+        try (Body body = bodies.readControl(request)) {
+            List<TopicDefinition> topics = read(body);
+            boolean isOfPath = topics.size() == 1 && topics.getFirst().name().equals(name);
+            if (!isOfPath) {
+                throw Cluster.invalid(
+                        "The path names topic "
+                                + name
+                                + ", but the file defines "
+                                + topics.stream()
+                                        .limit(OBJECTIONS_NAMED_MAX)
+                                        .map(TopicDefinition::name)
+                                        .collect(Collectors.joining(", "))
+                                + ". Use the same topic in both, or remove the topic from the path.");
+            }
+            return apply(request, clusterId, topics);
         }
-        return apply(request, clusterId, topics);
     }
 
-    private List<TopicDefinition> read(HttpServletRequest request)
-            throws IOException, InterruptedException {
-
-        try (Body body = bodies.readControl(request)) {
+    private static List<TopicDefinition> read(Body body) {
+        try {
             return DefinitionReader.read(body.bytes());
         } catch (IllegalArgumentException e) {
             throw Cluster.invalid(String.valueOf(e.getMessage()));

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GrowingRecord implements Growth, AutoCloseable {
 
-    /** The buffer, the record that is cut out of it, its value and the batch. */
+    /** The buffer, the record that is copied from it, its value and the batch. */
     private static final int COPIES = 4;
 
     /** A buffer is not counted while its stream waits, so only a small one may wait. */
